@@ -3,6 +3,7 @@ import { CALLS_PER_REQUEST } from "../task/capacities.ts";
 import type { Blueprint, Route } from "./blueprint.ts";
 import { bytesOf, carriersOf } from "./carriers.ts";
 import { holdersOf } from "./connections.ts";
+import { crowdPushes } from "./crowd-pushes.ts";
 import { openSeconds, waitersOf } from "./provider-wait.ts";
 import { regionSpreadOf } from "./regions.ts";
 import { type BusiestKey, crowdAt, type Routing, routingsOf } from "./routing.ts";
@@ -105,6 +106,7 @@ interface StepContext extends RouteContext {
 
 /** Reports the load that each route and each step puts on the boxes, in their busiest region. */
 export function pushLoad(blueprint: Blueprint, conditions: Conditions, sink: LoadSink): void {
+  const toCrowds = crowdPushes(blueprint, conditions.surge?.request);
   for (const route of blueprint.routes) {
     addRouteLoad({ blueprint, route, conditions, add: sink(route) });
     const routings = routingsOf(blueprint, route);
@@ -119,6 +121,8 @@ export function pushLoad(blueprint: Blueprint, conditions: Conditions, sink: Loa
       if (hop.from === hop.to && routing.isBroadcast !== true) continue;
       addImpliedFills(step);
       addSenderLoad(step);
+      for (const { devices, perSecond } of toCrowds.filter((it) => it.hop === hop))
+        addSenderLoad({ ...step, traffic: { ...traffic, perSecond: devices * perSecond } });
       addReceiverLoad(step, routing, keyShare);
       addBandwidth(step);
       if (hop.verb === "call") addWaitingCalls(step);

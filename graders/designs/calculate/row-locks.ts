@@ -1,5 +1,8 @@
 import { capacityOf, consumerOf, type Hop } from "../design/design.ts";
+import { isInForce } from "../task/editions/editions.ts";
+import { TIMED_WORK } from "../task/editions/task-in-edition.ts";
 import type { Blueprint, Route } from "./blueprint.ts";
+import type { HotKey } from "./hot-keys.ts";
 import { openSeconds } from "./provider-wait.ts";
 
 /** How long a request holds a row lock. */
@@ -34,6 +37,23 @@ export function rowLockOf(blueprint: Blueprint, { hops }: Route, write: Hop): Ro
     if (wait > slowest.seconds) slowest = { hop, seconds: wait };
   }
   return { seconds, slowest: slowest.hop };
+}
+
+/** The requests a second that take turns at a hot row. If no step refuses any before a locking read, that is all attempts. */
+export function rateAtRow(
+  blueprint: Blueprint,
+  { hops }: Route,
+  hop: Hop,
+  { rate, attempts }: HotKey,
+): number {
+  const read = lockingRead(hops, hop);
+  if (attempts === undefined || read === undefined || !isInForce(TIMED_WORK, blueprint.edition))
+    return blueprint.value(rate);
+  const mayRefuse = ({ verb, name, to, attributes }: Hop): boolean =>
+    (verb === "read" || verb === "write") &&
+    attributes.guard !== "lock" &&
+    (blueprint.data(name).isListed || capacityOf(to).isDurable !== true);
+  return blueprint.value(hops.slice(0, hops.indexOf(read)).some(mayRefuse) ? rate : attempts);
 }
 
 /** The read that takes the lock. If only the write names a lock, a read counts only directly before it. */

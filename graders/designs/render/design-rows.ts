@@ -19,7 +19,7 @@ import { demandsOf } from "./demands.ts";
 import { fillTemplate } from "./fill-template.ts";
 import { NOTATION_FILE, notationOf } from "./notation.ts";
 import { requestBrief } from "./request-brief.ts";
-import { regionFacts, taskFacts } from "./task-facts.ts";
+import { regionFacts, taskFacts, timingFacts } from "./task-facts.ts";
 import { taskFigures, type TaskFigures } from "./task-figures.ts";
 
 /** Matches the heading of a prose section in an answer file. */
@@ -74,7 +74,10 @@ export function designRows(
     incidents: incidentRows(taskInEdition(task, edition.number), figures),
     data,
     givenData: data.filter(({ id }) => !isGiveaway(task, id)),
-    facts: taskFacts(taskInEdition(task, edition.number), figures),
+    facts: [
+      ...taskFacts(taskInEdition(task, edition.number), figures),
+      ...timingFacts(task, edition, figures),
+    ],
     regions: task.regions && {
       count: task.regions.count,
       roundTrip: figures.say(task.regions.roundTrip, "duration"),

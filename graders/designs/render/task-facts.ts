@@ -1,4 +1,7 @@
 import type { DesignTask } from "../task/design-parts.ts";
+import type { Edition } from "../task/editions/edition.ts";
+import { isInForce } from "../task/editions/editions.ts";
+import { TIMED_WORK } from "../task/editions/task-in-edition.ts";
 import type { TaskFigures } from "./task-figures.ts";
 import { type Provider, providersIn } from "../task/providers.ts";
 
@@ -12,6 +15,29 @@ export function taskFacts(task: DesignTask, figures: TaskFigures): string[] {
   for (const [name, provider] of providersIn(task))
     facts.push(providerFact(name, provider, figures));
   return [...facts, ...(task.dataFlow?.facts ?? [])];
+}
+
+/** What a sheet says about the time that jobs, claims and windows have, and about a hot key's crowd. */
+export function timingFacts(task: DesignTask, edition: Edition, { say }: TaskFigures): string[] {
+  if (!isInForce(TIMED_WORK, edition)) return [];
+  const facts: string[] = [];
+  for (const { when, must, within } of task.stalls ?? [])
+    facts.push(`If ${when}, your design must ${must} within ${say(within, "duration")}.`);
+  for (const { ends, within } of task.claims ?? [])
+    if (within !== undefined)
+      facts.push(`A TTL that ${ends} may be at most ${say(within, "duration")}.`);
+  for (const { data, within } of task.windows ?? [])
+    facts.push(
+      `The window over \`${data}\` slides: old events must stop counting within ${say(within, "duration")}.`,
+    );
+  for (const { pushedTo = "" } of task.hotKeys) {
+    const crowd = task.requests[pushedTo]?.devices?.crowd;
+    if (crowd !== undefined)
+      facts.push(
+        `In \`${pushedTo}\`, ${say(crowd.count, "count")} devices follow the hot key, and each push to them is load.`,
+      );
+  }
+  return facts;
 }
 
 function providerFact(name: string, provider: Provider, { say, value }: TaskFigures): string {

@@ -24,6 +24,8 @@ import { LATE_STEPS_RULE } from "./freshness/late-steps.rule.ts";
 import { MISS_ONLY_WORK_RULE } from "./freshness/miss-only-work.rule.ts";
 import { SHARED_ANSWERS_RULE } from "./freshness/shared-answers.rule.ts";
 import { SHORT_TTLS_RULE } from "./freshness/short-ttls.rule.ts";
+import { SLIDING_WINDOWS_RULE } from "./freshness/sliding-windows.rule.ts";
+import { STALLED_WORK_RULE } from "./freshness/stalled-work.rule.ts";
 import { UNFILLED_CACHES_RULE } from "./freshness/unfilled-caches.rule.ts";
 import { ENTRY_RULE } from "./routing/entry.rule.ts";
 import { HOT_PARTITIONS_RULE } from "./routing/hot-partitions.rule.ts";
@@ -37,6 +39,7 @@ import { LOOKUPS_RULE } from "./tables/lookups.rule.ts";
 import { RANGE_READS_RULE } from "./tables/range-reads.rule.ts";
 import { SUSPECT_COLUMNS_RULE } from "./tables/suspect-columns.rule.ts";
 import { TABLES_RULE } from "./tables/tables.rule.ts";
+import { CLAIM_TTLS_RULE } from "./writes/claim-ttls.rule.ts";
 import { COLLISIONS_RULE } from "./writes/collisions.rule.ts";
 import { CRASHES_RULE } from "./writes/crashes.rule.ts";
 import { EARLY_MESSAGES_RULE } from "./writes/early-messages.rule.ts";
@@ -59,6 +62,9 @@ export const RULES = [
   STALE_CACHES_RULE,
   SHARED_ANSWERS_RULE,
   ENDLESS_CLAIMS_RULE,
+  CLAIM_TTLS_RULE,
+  STALLED_WORK_RULE,
+  SLIDING_WINDOWS_RULE,
   UNOWNED_DATA_RULE,
   MISROUTED_DELIVERIES_RULE,
   UNFILLED_CACHES_RULE,

@@ -46,7 +46,7 @@ describe.each(systemSources(PACKAGE_ROOT).map(({ slug }) => slug))("%s", (slug) 
   test.for(checked)("kata finds that it is not true that $that", ({ id, sinceEdition = 2 }) => {
     const { wrongDesign, edits = [], rule } = breaches[id]!;
     const skipsIncidents = !(rule in INCIDENTS_RULE.messages);
-    for (const edition of new Set([sinceEdition, NEWEST_EDITION.number])) {
+    for (const edition of new Set([sinceEdition, Math.max(sinceEdition, NEWEST_EDITION.number)])) {
       const broken = gradeEdited(slug, { wrongDesign, edits }, { edition, skipsIncidents });
       expect(findingsOfOurs(edition)).not.toContain(rule);
       expect(findingsOf(broken)).toContain(rule);

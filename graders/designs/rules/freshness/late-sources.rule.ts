@@ -4,6 +4,7 @@ import type { Message } from "../../text/message.ts";
 import { type Finding, gate } from "../check.ts";
 import { unlessExempt } from "../conditions/conditions.ts";
 import { defineMessage, type Rule } from "../rule.ts";
+import { stalenessLimit } from "./staleness-limit.ts";
 import { timerSeconds } from "./timer-delays.ts";
 
 const MESSAGES = {
@@ -38,13 +39,13 @@ export const LATE_SOURCES_RULE: Rule<typeof MESSAGES> = {
 };
 
 /** Finds data that a timer writes less often than its staleness limit requires. A short TTL does not fix that. */
-export function lateSources(blueprint: Blueprint, { hops }: Route): Finding[] {
-  const reads = hops.filter(({ verb }) => verb === "read");
+export function lateSources(blueprint: Blueprint, route: Route): Finding[] {
+  const reads = route.hops.filter(({ verb }) => verb === "read");
   const writes = blueprint.hops.filter(
     ({ verb, branch }) => verb === "write" && branch === "always",
   );
   return [...new Set(reads.map(({ name }) => name))].flatMap((name) => {
-    const { fresh } = blueprint.data(name);
+    const fresh = stalenessLimit(blueprint, route, name);
     const sources = writes.filter(
       (write) => write.name === name && reads.some((it) => it.name === name && it.to === write.to),
     );

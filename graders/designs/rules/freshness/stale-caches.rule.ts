@@ -8,7 +8,6 @@ import {
   stepOf,
 } from "../../design/design.ts";
 import { seconds } from "../../quantity/figures.ts";
-import { secondsOf } from "../../task/attributes.ts";
 import type { Diagnostic } from "../../text/diagnostic.ts";
 import type { Message } from "../../text/message.ts";
 import { theRequest } from "../../text/phrases.ts";
@@ -20,7 +19,8 @@ import { approachOf, routeTo } from "../steps/owners.ts";
 import { isUnseen, isVouchedFor, NOT_SHOWN, whichStep } from "../which-step.ts";
 import type { LongLivedEntry } from "./long-lived-entry.ts";
 import { lateSources } from "./late-sources.rule.ts";
-import { timerSeconds } from "./timer-delays.ts";
+import { stalenessLimit } from "./staleness-limit.ts";
+import { timerSeconds, ttlSecondsOf } from "./timer-delays.ts";
 import { cachesBefore } from "./miss-only-work.rule.ts";
 import { lasting, STALE_CLIENT_MESSAGES, staleClients } from "./stale-clients.ts";
 import { UNDRAWN_INVALIDATION_MESSAGES, undrawnInvalidations } from "./undrawn-invalidations.ts";
@@ -110,10 +110,10 @@ function staleCaches(blueprint: Blueprint, route: Route): Finding[] {
   const findings: Finding[] = [];
   const timers = lateSources(blueprint, route).filter((it) => it.rule === "source-too-slow");
   for (const copy of longLivedEntries(blueprint, route)) {
-    const { read, data, ttl, ageSeconds, limitSeconds } = copy;
+    const { read, data, fresh, ttl, ageSeconds } = copy;
     // Already reported as `source-too-slow`.
     if (timers.some(({ params }) => params.box === read.to.name && params.data === data)) continue;
-    const change = changeWithoutPurge(blueprint, read, data, limitSeconds);
+    const change = changeWithoutPurge(blueprint, copy);
     if (change === undefined) continue;
     const fill = route.hops.find((hop) => isAtCopy(hop, read) && hop.verb === "write");
     const found =
@@ -122,7 +122,7 @@ function staleCaches(blueprint: Blueprint, route: Route): Finding[] {
         : staleCopy(blueprint, copy, change.request);
     // Exemptions do not apply to an entry that never expires.
     const isForGood = ttl === "forever" && ageSeconds === Infinity;
-    const exemptions = isForGood ? [] : (blueprint.data(data).fresh?.unless ?? []);
+    const exemptions = isForGood ? [] : fresh.unless;
     findings.push(...unlessExempt(blueprint, exemptions, found));
   }
   return [...findings, ...staleClients(blueprint, route)];
@@ -143,11 +143,11 @@ function longLivedEntries(blueprint: Blueprint, route: Route): LongLivedEntry[] 
     const ageSeconds = Math.min(ttlSecondsOf(stated), ...renewals);
     const ttl = stated?.attributes.ttl;
     for (const data of contentsOf(blueprint, read, route)) {
-      const { fresh } = blueprint.data(data);
+      const fresh = stalenessLimit(blueprint, route, data);
       if (fresh === undefined || (data === read.name && own.find(isCacheRead) !== read)) continue;
       const limitSeconds = blueprint.value(fresh.within);
       if (ageSeconds > limitSeconds && (ttl !== "immutable" || fresh.isVersioned !== true))
-        copies.push({ read, data, ttl, ageSeconds, limitSeconds });
+        copies.push({ read, data, fresh, ttl, ageSeconds, limitSeconds });
     }
   }
   return copies;
@@ -205,9 +205,9 @@ function invalidationAttribute({ read, data }: LongLivedEntry): string {
 function uncheckedInvalidations(blueprint: Blueprint): Diagnostic[] {
   const unchecked: Diagnostic[] = [];
   for (const copy of blueprint.routes.flatMap((route) => longLivedEntries(blueprint, route))) {
-    const { read, data, limitSeconds } = copy;
+    const { read, data } = copy;
     const isBelieved =
-      changeWithoutPurge(blueprint, read, data, limitSeconds) === undefined
+      changeWithoutPurge(blueprint, copy) === undefined
         ? canSkipInvalidation(blueprint, copy)
         : isVouchedFor(blueprint, invalidationAttribute(copy));
     if (isBelieved)
@@ -218,8 +218,8 @@ function uncheckedInvalidations(blueprint: Blueprint): Diagnostic[] {
 }
 
 /** Whether a crash can skip an invalidation, because it follows the write directly, with no queue to retry it. */
-function canSkipInvalidation(blueprint: Blueprint, { read, data }: LongLivedEntry): boolean {
-  for (const request of blueprint.data(data).fresh?.after ?? []) {
+function canSkipInvalidation(blueprint: Blueprint, { read, data, fresh }: LongLivedEntry): boolean {
+  for (const request of fresh.after) {
     const { hops = [] } = blueprint.route(request) ?? {};
     const isStored = hops.some((hop) => hop.name === data && isDurableWrite(hop));
     const invalidations = hops.filter((hop) => isAtCopy(hop, read) && hop.verb === "write");
@@ -253,11 +253,8 @@ function contentsOf(blueprint: Blueprint, cache: Hop, { hops }: Route): Set<stri
 /** Finds a request that changes the data without invalidating this cache entry. */
 function changeWithoutPurge(
   blueprint: Blueprint,
-  read: Hop,
-  data: string,
-  limit: number,
+  { read, data, fresh: { after }, limitSeconds: limit }: LongLivedEntry,
 ): { request: string | undefined } | undefined {
-  const after = blueprint.data(data).fresh?.after ?? [];
   const isWrite = (hop: Hop): boolean =>
     stepOf(hop) === `write ${read.name}` && hop.branch === "always";
   const clears = ({ hops }: Route): boolean =>
@@ -291,8 +288,4 @@ function isRenewal(hop: Hop, { to, name, from }: Hop): boolean {
   if (hop.name !== name || hop.branch !== "always") return false;
   if (hop.verb === "write") return hop.to === to;
   return from === to && !isLocal(hop) && (hop.from === to || hop.parent?.from === to);
-}
-
-function ttlSecondsOf(hop: Hop | undefined): number {
-  return secondsOf(hop?.attributes.ttl) ?? Infinity;
 }

@@ -8,6 +8,7 @@ import { columnsOf } from "./unique-keys.ts";
 /* Words that mark a column as a due time. The list is generous, and other names get a question. */
 
 const DUE = ["due", "next", "expiry", "expires", "deadline", "bucket", "slot", "window", "lease"];
+const END = ["end", "ending", "close", "closing", "expiration"];
 const PAST = ["created", "inserted", "discovered"];
 const STATUS = ["status", "state", "phase", "stage", "pending", "done", "processed", "sent"];
 /** Columns that may precede the range column in a key, since a reader knows their value or can try each. */
@@ -61,6 +62,29 @@ export function mayBeRangeKey(
   return !hasRole && !mentions(column, COORDINATES);
 }
 
+/** Whether no key of a table can serve a search, whatever its author means by the names. */
+export function lacksRangeKey(
+  placements: readonly Placement[],
+  table: WrittenEntity,
+  by: RangeStep["by"],
+): boolean {
+  return table.keys.every((key) => {
+    const first = leadingColumn(table, key, by);
+    if (first === undefined || isId(first)) return true;
+    return (
+      !mayBeRangeKey(placements, table, key, by) &&
+      !columnsOf(table, key).some((it) => isRangeColumn(it, by))
+    );
+  });
+}
+
+/** Whether a table has nothing but coordinates to say where a row is. */
+export function hasOnlyCoordinates({ columns }: WrittenEntity): boolean {
+  return columns.every(
+    (it) => !isRangeColumn(it, "place") && (isId(it) || isTime(it) || mentions(it, COORDINATES)),
+  );
+}
+
 /** A table's primary key, if that is only a cell of the map. */
 export function cellKeyOf({ keys }: WrittenEntity): WrittenKey | undefined {
   const main = keys.filter(({ kind }) => kind === "primary" || kind === "partition");
@@ -84,5 +108,5 @@ function leadingColumn(
 function isRangeColumn(column: WrittenColumn, by: RangeStep["by"]): boolean {
   if (by === "place") return PLACE.test(column.name) || PLACE.test(column.type);
   if (by === "status" && (mentions(column, STATUS) || isTime(column))) return true;
-  return (isTime(column) || mentions(column, DUE)) && !mentions(column, PAST);
+  return (isTime(column) || mentions(column, [...DUE, ...END])) && !mentions(column, PAST);
 }

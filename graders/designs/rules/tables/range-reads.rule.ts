@@ -7,17 +7,24 @@ import { ANSWER_LINES, JOB, keyText } from "../../sheet/tables/answer-lines.ts";
 import { isId, mentions, namesFor } from "../../sheet/tables/column-kinds.ts";
 import { holdsSeveral } from "../../sheet/tables/match-columns.ts";
 import { adding } from "../../sheet/tables/table-text.ts";
+import { productsOf } from "../../task/products.ts";
 import type { Diagnostic } from "../../text/diagnostic.ts";
 import { inEveryFace, type Message } from "../../text/message.ts";
 import { isPlural } from "../../text/names.ts";
 import { askWith } from "../ask.ts";
-import { type Check, type Finding, gate } from "../check.ts";
+import { type Check, countsIn, type Finding, gate } from "../check.ts";
 import { defineMessage, type Rule, type Submission } from "../rule.ts";
 import { askForKey, ownKeyChoices, unkeyedChoices } from "./key-choices.ts";
 import { isDatabase } from "./keyed-reads.ts";
 import { ADD_ANSWER, sideTables } from "./missing-data.ts";
 import { mayRowsShare, narrowKeys, repeatingKeyFinding } from "./narrow-keys.ts";
-import { cellKeyOf, hasRangeKey, mayBeRangeKey } from "./range-keys.ts";
+import {
+  cellKeyOf,
+  hasOnlyCoordinates,
+  hasRangeKey,
+  lacksRangeKey,
+  mayBeRangeKey,
+} from "./range-keys.ts";
 import { isBatchRead, type RangeStep, rangeSteps, rowsOf } from "./range-steps.ts";
 import { allShardsHeadline } from "../headline.ts";
 import { scanHeadline } from "./lookup-messages.ts";
@@ -119,14 +126,28 @@ function scanFinding(blueprint: Blueprint, step: RangeStep): Finding | undefined
   const { hop, request, by, finds } = step;
   const placements = step.entities.flatMap((id) => model.placements.get(id) ?? []);
   const [main] = placements;
-  if (!isDatabase(hop) || main === undefined) return undefined;
+  if (main === undefined) return undefined;
+  const search = { finds, box: hop.to.name, table: main.table.name };
+  const params = { ...search, entity: main.entity.id, rows: rowsOf(blueprint, hop), by };
+  const scan = gate({ rule: "range-read-scans", params }, hop);
+  const certainScan = { ...scan, since: 4 };
   const tables = [
     ...new Set([...placements.map((it) => it.table), ...pointingTo(model, placements, by)]),
   ];
+  const isStrict = request !== JOB && countsIn(blueprint.edition, certainScan);
+  if (!isDatabase(hop))
+    return isStrict && lacksCell(blueprint, step, tables) ? certainScan : undefined;
   if (isIndexedByBox(blueprint, step) || tables.some((table) => hasRangeKey(model, table, by)))
     return by === "place" ? oneRowPerCell(blueprint, main, tables) : undefined;
+  // An earlier read, as of a sorted set, may have found the IDs.
+  const firstRead = blueprint.route(request)?.hops.find((it) => it === hop || it.verb === "read");
+  if (
+    isStrict &&
+    firstRead === hop &&
+    tables.every((table) => lacksRangeKey(placements, table, by))
+  )
+    return certainScan;
 
-  const search = { finds, box: hop.to.name, table: main.table.name };
   const answer = model.reads.findLast(
     (it) => it.request === request && tables.some(({ name }) => name === it.table),
   );
@@ -159,8 +180,20 @@ function scanFinding(blueprint: Blueprint, step: RangeStep): Finding | undefined
   const table = tables.find(({ name }) => name === answer.table) ?? main.table;
   const key = table.keys.find(({ columns }) => columns.join() === answer.columns.join());
   if (key !== undefined && mayBeRangeKey(placements, table, key, by)) return undefined;
-  const params = { ...search, entity: main.entity.id, rows: rowsOf(blueprint, hop), by };
-  return gate({ rule: "range-read-scans", params }, hop);
+  return scan;
+}
+
+/** Whether a plain cache is partitioned by a cell that its rows lack. A product such as Redis computes cells itself. */
+function lacksCell(
+  blueprint: Blueprint,
+  { hop, by }: RangeStep,
+  tables: readonly WrittenEntity[],
+): boolean {
+  const { model } = blueprint.design.keys;
+  if (by !== "place" || hop.to.kind !== "cache" || productsOf(hop.to).length > 0) return false;
+  const [main] = tables;
+  if (main === undefined || spreadOf(blueprint, hop.to, hop.name)?.key !== "cell") return false;
+  return hasOnlyCoordinates(main) && !tables.some((table) => hasRangeKey(model, table, by));
 }
 
 /** Reports a table keyed only by a map cell, which can hold just one place per cell. */

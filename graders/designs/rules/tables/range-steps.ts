@@ -45,14 +45,26 @@ function periodSecondsOf(hop: Hop): number | undefined {
 /** A request's range reads. Only the first read of the data searches, and later reads fetch its results. */
 function readsIn(blueprint: Blueprint, { request = "", hops }: Route): RangeStep[] {
   const steps: RangeStep[] = [];
-  for (const { in: requests, data, entities, by, finds } of blueprint.task.rangeReads ?? []) {
-    const hop = hops.find(({ verb, name }) => verb === "read" && data.includes(name));
+  for (const range of blueprint.task.rangeReads ?? []) {
+    const { in: requests, data, entities, by, finds, isOnlyIfPolled = false } = range;
+    const searches = isOnlyIfPolled ? pollIn(hops) : hops.filter(({ verb }) => verb === "read");
+    const hop = searches.find(({ name }) => data.includes(name));
     if (!requests.includes(request) || hop === undefined) continue;
     // A consumer gets due items from its delay queue, and does not search.
     if (by === "time" && consumerOf(hop) !== undefined) continue;
     steps.push({ hop, request, by, finds, entities: entityIds(blueprint, hop, entities) });
   }
   return steps;
+}
+
+/** The first access to data, if a timer starts it. Taking a lock does not count. */
+function pollIn(hops: readonly Hop[]): Hop[] {
+  const first = hops.find(
+    (hop) =>
+      hop.verb === "read" ||
+      (hop.verb === "write" && (isDatabase(hop) || hop.attributes.guard !== "lock")),
+  );
+  return first !== undefined && periodSecondsOf(first) !== undefined ? [first] : [];
 }
 
 /** The range reads of a frequent job that polls a large table for pending, due or expired rows. */

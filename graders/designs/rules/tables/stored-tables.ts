@@ -67,7 +67,7 @@ function databaseSteps({ design }: Blueprint): Hop[] {
     .filter((hop) => isDatabase(hop) && /^(?:read|write)$/.test(hop.verb));
 }
 
-function tablesOf(blueprint: Blueprint, data: string): WrittenEntity[] {
+export function tablesOf(blueprint: Blueprint, data: string): WrittenEntity[] {
   const { model } = blueprint.design.keys;
   const placements = [
     ...(model.placements.get(blueprint.data(data).entity ?? "") ?? []),

@@ -99,20 +99,25 @@ function isDrawn(route: Route | undefined): boolean {
   return route !== undefined && route.hops.length > 0;
 }
 
+/** The writes of a request or job that take a claim. */
+export function takingsIn(blueprint: Blueprint, claim: Claim, route: Route): Hop[] {
+  return route.hops.filter(
+    (hop) =>
+      hop.isDelete !== true &&
+      hop.branch === "always" &&
+      claim.takenBy.some(
+        (it) => hasShape(hop, route, it) && fits(blueprint, route, hop, it) === true,
+      ),
+  );
+}
+
 /** The first write that takes the claim with neither a TTL nor a step that releases it. */
 function unreleasedClaim(
   blueprint: Blueprint,
   claim: Claim,
 ): { taking: Hop; route: Route } | undefined {
   for (const route of blueprint.routes) {
-    const takings = route.hops.filter(
-      (hop) =>
-        hop.isDelete !== true &&
-        hop.branch === "always" &&
-        claim.takenBy.some(
-          (it) => hasShape(hop, route, it) && fits(blueprint, route, hop, it) === true,
-        ),
-    );
+    const takings = takingsIn(blueprint, claim, route);
     // A request's later writes to the same store renew or end the claim.
     const firsts = takings.filter((hop) => takings.find(({ to }) => to === hop.to) === hop);
     // Check durable writes if there are any, since a cache only mirrors them.
@@ -126,7 +131,7 @@ function unreleasedClaim(
 }
 
 /** Whether a step changes the claim's row at the moment that the task names. */
-function isEnded(
+export function isEnded(
   blueprint: Blueprint,
   { endsIn, takenBy }: Claim,
   taking: Hop,

@@ -1,0 +1,38 @@
+import { type Hop, timersOf } from "../design/design.ts";
+import { isInForce } from "../task/editions/editions.ts";
+import { TIMED_WORK } from "../task/editions/task-in-edition.ts";
+import type { Blueprint } from "./blueprint.ts";
+import { holdersOf } from "./connections.ts";
+
+/** The step that sends a hot key's changes to all devices that follow the key. */
+interface CrowdPush {
+  readonly hop: Hop;
+  readonly devices: number;
+  /** The messages that each device gets. A timer on the way sends only the latest change. */
+  readonly perSecond: number;
+}
+
+/** The pushes to a crowd while a key of this request is hot. A crowd that polls gets none. */
+export function crowdPushes(blueprint: Blueprint, hotRequest: string | undefined): CrowdPush[] {
+  if (!isInForce(TIMED_WORK, blueprint.edition)) return [];
+  const pushes: CrowdPush[] = [];
+  for (const { request, pushedTo, rate } of blueprint.task.hotKeys) {
+    if (request !== hotRequest || pushedTo === undefined) continue;
+    const { hops = [], task } = blueprint.route(pushedTo) ?? {};
+    if (holdersOf(hops).length === 0) continue;
+    const devices = blueprint.value(task?.devices?.crowd?.count ?? "0");
+    const all = blueprint.routes
+      .filter((route) => [request, pushedTo, undefined].includes(route.request))
+      .flatMap((route) =>
+        route.hops.filter(({ verb, branch }) => verb === "push" && branch !== "rare"),
+      );
+    const toCrowd = all.filter(({ to }) => to === hops[0]?.from);
+    const candidates = (toCrowd.length > 0 ? toCrowd : all).map((hop) => {
+      const ticks = timersOf(hop).map(({ everySeconds = 0 }) => 1 / everySeconds);
+      return { hop, devices, perSecond: Math.min(blueprint.value(rate), ...ticks) };
+    });
+    // Of several pushes, the more frequent may go to a single user.
+    pushes.push(...candidates.toSorted((a, b) => a.perSecond - b.perSecond).slice(0, 1));
+  }
+  return pushes;
+}

@@ -1,0 +1,34 @@
+import { expect, test } from "vitest";
+import { blockingFindings } from "../../../fixtures/blocking-findings.ts";
+
+const PUSH = "Stream servers-)Watcher: push [] the latest price";
+const TIMED = `loop every 1s\n    ${PUSH}\n  end`;
+const BID = "API->>Auction DB: write auctions [guard=state]";
+const LOCKED =
+  "API->>Auction DB: read auctions [guard=lock]\nAPI->>Auction DB: write auctions [guard=lock]";
+const LEASE = "API->>Auction cache: write locks [guard=lock, ttl=5s]";
+
+test.for<[string, string, string, string[]]>([
+  ["pushes ten times a second", "every 1s", "every 100ms", []],
+  ["tells one bidder at once", TIMED, `Stream servers-)Bidder: push\n${TIMED}`, []],
+  ["locks the row for every bid", BID, LOCKED, ["hot-key-writes"]],
+  ["refuses low bids before the lock", BID, `API->>Auction DB: read auctions\n${LOCKED}`, []],
+  [
+    "trusts a lock in a cache",
+    BID,
+    `${LEASE}\nAPI->>Auction DB: write auctions`,
+    ["scenario-not-handled"],
+  ],
+  ["backs that lock with a condition", BID, `${LEASE}\n${BID}`, []],
+])("a hot auction that %s", ([, from, to, rules]) => {
+  expect(blockingFindings("online-auction", [[from, to]])).toEqual(rules);
+});
+
+test("pushing every price overloads the servers, from the fourth edition on", () => {
+  const edits: [string, string][] = [
+    [TIMED, PUSH],
+    ["Stream servers | service  |", "Stream servers | service | 84"],
+  ];
+  expect(blockingFindings("online-auction", edits)).toEqual(["too-many-pushes"]);
+  expect(blockingFindings("online-auction", edits, 3)).toEqual([]);
+});

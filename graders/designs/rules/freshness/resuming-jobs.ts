@@ -1,0 +1,125 @@
+import type { Blueprint, Route } from "../../calculate/blueprint.ts";
+import { holdersOf } from "../../calculate/connections.ts";
+import { ancestorsOf, type Hop, stepOf } from "../../design/design.ts";
+import { isTime, mentions } from "../../sheet/tables/column-kinds.ts";
+import type { Stall } from "../../task/timed-work.ts";
+import { isAction } from "../steps/shapes.ts";
+import { tablesOf } from "../tables/stored-tables.ts";
+import { timerSeconds } from "./timer-delays.ts";
+
+const DEADLINE = ["expires", "expiry", "deadline", "due", "until", "timeout"];
+const START = ["created", "requested"];
+
+/** The jobs that act on a request's stalled work. A job that calls the provider or writes other data has another purpose. */
+export function resumingJobs(blueprint: Blueprint, stall: Stall, request: Route): Route[] {
+  const written = request.hops.filter(({ verb }) => verb === "write").map(({ name }) => name);
+  const isAboutWork = ({ name }: Hop): boolean => [...stall.data, ...written].includes(name);
+  const isForeign = (hop: Hop): boolean =>
+    hop.verb === "call"
+      ? hop.name !== "other"
+      : blueprint.data(hop.name).loss === "never" && !isAboutWork(hop);
+  return blueprint.routes.filter((job) => {
+    const { task, hops } = job;
+    if (task !== undefined || hops[0]?.from.capacity.role === "outside") return false;
+    const acts = hops.some(
+      (hop) => isAction(hop, job) && (hop.verb !== "write" || isAboutWork(hop)),
+    );
+    return acts && hops.some(isAboutWork) && (repeatsSteps(stall, job) || !hops.some(isForeign));
+  });
+}
+
+/** Whether a job does the work itself: it finds rows, repeats one of the request's steps, and changes those rows. */
+export function repeatsSteps({ data, repeats }: Stall, { hops }: Route): boolean {
+  const at = hops.findIndex((hop) => stepOf(hop) === repeats[0]);
+  const goesOn = (hop: Hop): boolean =>
+    hop.verb === "write" ? data.includes(hop.name) : repeats.includes(stepOf(hop));
+  const finds = hops.slice(0, Math.max(0, at)).some(({ verb }) => verb !== "pass");
+  return finds && hops.slice(at + 1).some(goesOn);
+}
+
+/** How often a job runs. A consumer runs as often as the quickest job that sends to its queue. */
+export function periodSecondsOf({ hops }: Blueprint, job: Route): number {
+  const sends = hops.filter(({ verb, to }) => verb === "send" && to === job.hops[0]?.from);
+  const fed = sends.length === 0 ? 0 : Math.min(...sends.map(timerSeconds));
+  return Math.max(fed, ...job.hops.map(timerSeconds));
+}
+
+/** Whether a job takes the last of the repeated steps, or hands the work to something that does. */
+export function finishes(blueprint: Blueprint, stall: Stall, request: Route, job: Route): boolean {
+  const last = stall.repeats.at(-1);
+  const waiting = blueprint.routes.find(({ task }) => task?.devices?.wokenBy === stall.in);
+  const goals = request.hops.filter((hop) => stepOf(hop) === last && hop.isStandIn !== true);
+  const way = goals.flatMap(ancestorsOf);
+  const isPolled = (write: Hop): boolean =>
+    waiting === undefined
+      ? goals.length === 0 && !request.hops.some(({ to }) => to.kind === "external")
+      : waiting.hops.some(
+          (it) =>
+            stepOf(it) === `read ${write.name}` &&
+            (holdersOf(waiting.hops).length === 0 || it.everySeconds !== undefined),
+        );
+  const isRelayed = ({ to, name }: Hop): boolean =>
+    way.some(
+      (relay) =>
+        relay.outboxOf === to &&
+        request.hops.slice(0, request.hops.indexOf(relay)).some((it) => it.name === name),
+    );
+  const reached = new Set([job.hops[0]?.from]);
+  for (const [at, hop] of job.hops.entries()) {
+    if (!reached.has(hop.from) && hop.verb !== "read" && hop.verb !== "deliver") continue;
+    reached.add(hop.from).add(hop.to);
+    if (stepOf(hop) === last && (goals.length === 0 || goals.some(({ to }) => to === hop.to)))
+      return true;
+    if (
+      hop.verb === "send" &&
+      blueprint.hops.some((it) => it.from === hop.to && !job.hops.includes(it))
+    )
+      return true;
+    if (hop.verb === "send" && request.hops.some(({ to }) => to === hop.to)) return true;
+    if (hop.verb === "write" && (isRelayed(hop) || isPolled(hop))) return true;
+    if (!["pass", "call"].includes(hop.verb) || !isAction(hop, job)) continue;
+    // A routed call only finds the server that holds a connection, and a call before the claim only gathers facts.
+    const isDelivery =
+      hop.attributes.route !== undefined && goals.some(({ from }) => from === hop.to);
+    const isInquiry =
+      !way.some(({ to }) => to === hop.to) &&
+      goals.length > 0 &&
+      job.hops.slice(at).some(({ verb }) => verb === "write");
+    if (!isDelivery && !isInquiry) return true;
+  }
+  return false;
+}
+
+/** The column with the work's deadline, if the jobs search only tables that cannot tell what is overdue. */
+export function unreadDeadline(
+  blueprint: Blueprint,
+  stall: Stall,
+  jobs: readonly Route[],
+): { data: string; table: string; column: string } | undefined {
+  const searched = new Set<string>();
+  for (const { hops } of jobs) {
+    const end = hops.findIndex((hop) => stall.repeats.includes(stepOf(hop)));
+    for (const [at, { verb, name }] of hops.entries()) {
+      const isEarly = end < 0 || at < end;
+      if (verb === "deliver" && at === 0) return undefined;
+      if (
+        isEarly ? verb === "read" || verb === "write" : verb === "read" && stall.data.includes(name)
+      )
+        searched.add(name);
+    }
+  }
+  const mayTell = (data: string): boolean =>
+    !stall.data.includes(data) ||
+    tablesOf(blueprint, data).some(({ columns }) =>
+      columns.some((it) => (isTime(it) || mentions(it, DEADLINE)) && !mentions(it, START)),
+    );
+  if ([...searched].some(mayTell)) return undefined;
+  for (const data of stall.data) {
+    for (const { name: table, columns } of tablesOf(blueprint, data)) {
+      // Without an index, the column may be any other expiry, such as that of a license.
+      const column = columns.find((it) => it.isKey && mentions(it, DEADLINE));
+      if (column !== undefined) return { data, table, column: column.name };
+    }
+  }
+  return undefined;
+}

@@ -1,0 +1,47 @@
+import { expect, test } from "vitest";
+import { blockingFindings } from "../../../fixtures/blocking-findings.ts";
+
+const KEY = "span pk, startsAt pk, videoID pk";
+const READ = "    Counter->>Counts DB: read counts [] the buckets that enter and leave\n";
+const WRITE =
+  "    Counter->>Counter: write counts [key=offset] running totals, and their leaders\n";
+
+test.for<[string, string[]]>([
+  ["minute pk, videoID pk", []],
+  ["videoID pk, window_start pk", []],
+  ["day pk, minute pk, videoID pk", []],
+  ["tranche pk, videoID pk", []],
+  ["span pk, videoID pk", ["window-without-buckets"]],
+  ["videoID pk, updatedAt", ["window-without-buckets"]],
+  ["hour pk, videoID pk", ["window-without-buckets"]],
+])("counts under (%s)", ([key, rules]) => {
+  expect(blockingFindings("top-k", [[KEY, key]])).toEqual(rules);
+});
+
+test("a stream processor may keep the buckets, and store only totals", () => {
+  const findings = blockingFindings("top-k", [
+    [KEY, "span pk, videoID pk"],
+    ["deliver [ack=after]", "deliver [ack=after]\nCounter->>Counter: write counts [key=offset]"],
+    ["mode=add", "mode=overwrite"],
+  ]);
+  expect(findings).toEqual([]);
+});
+
+test.for([
+  ["runs seldom", `1m\n${READ}`, `1000m\n${READ}`],
+  ["reads nothing", READ, ""],
+  ["writes nothing", WRITE, ""],
+  ["is missing", `  loop every 1m\n${READ}${WRITE}  end\n`, ""],
+] as const)("the job that moves the window %s", ([, from, to]) => {
+  expect(blockingFindings("top-k", [[from, to]])).toContain("window-stands-still");
+});
+
+test("a ranker may sum the recent buckets itself", () => {
+  const jobs = `sequenceDiagram
+    loop every 1m
+      Ranker->>Counts DB: read counts
+      Ranker->>List store: read takedowns
+      Ranker->>List store: write topLists [mode=overwrite]
+    end`;
+  expect(blockingFindings("top-k", { jobs })).toEqual([]);
+});

@@ -1,0 +1,54 @@
+import type { Blueprint, Route, Stored } from "../../calculate/blueprint.ts";
+import { isId, mentions, namesFor } from "../../sheet/tables/column-kinds.ts";
+import { isInForce } from "../../task/editions/editions.ts";
+import { TIMED_WORK } from "../../task/editions/task-in-edition.ts";
+import type { Entity } from "../../task/system.ts";
+import { lastWord } from "../../text/names.ts";
+import { tablesOf } from "../tables/stored-tables.ts";
+
+/**
+ * How stale the data that a request reads may be. The author's own data has a limit if it lists the rows that another
+ * request creates, such as an account's newest posts: the task's limit between those two requests.
+ */
+export function stalenessLimit(blueprint: Blueprint, reader: Route, data: string): Stored["fresh"] {
+  const { isListed, fresh } = blueprint.data(data);
+  if (isListed || !isInForce(TIMED_WORK, blueprint.edition)) return fresh;
+  const after = requestsListedIn(blueprint, data);
+  const limits = Object.entries(blueprint.task.data)
+    .filter(([name]) => reader.task?.ways.some((way) => `read ${name}` in way) === true)
+    .flatMap(([, it]) => it.fresh ?? [])
+    .filter((it) => it.after.some((request) => after.includes(request)));
+  const [longest] = limits.toSorted(
+    (a, b) => blueprint.value(b.within) - blueprint.value(a.within),
+  );
+  return longest && { ...longest, after };
+}
+
+/** The requests that store a row of the task's data, and add that row to a list of the author's own. */
+function requestsListedIn(blueprint: Blueprint, list: string): string[] {
+  const requests: string[] = [];
+  for (const { request, hops } of blueprint.routes) {
+    const writes = hops.filter(({ verb, branch }) => verb === "write" && branch === "always");
+    if (request === undefined || !writes.some(({ name }) => name === list)) continue;
+    const stored = writes
+      .map(({ name }) => blueprint.data(name))
+      .filter(({ loss }) => loss === "never");
+    const entities = blueprint.design.keys.model.entities.filter(({ id }) =>
+      stored.some(({ entity }) => entity === id),
+    );
+    if (entities.some((entity) => isListOf(blueprint, list, entity))) requests.push(request);
+  }
+  return requests;
+}
+
+/** Whether data has an entity's IDs under another key. Data under the entity's own ID cannot hide a new row. */
+function isListOf(blueprint: Blueprint, data: string, entity: Entity): boolean {
+  const names = namesFor(entity);
+  const [table] = tablesOf(blueprint, data);
+  if (table === undefined) return mentions({ name: lastWord(data) }, names);
+  const id = table.columns.find((it) => isId(it) && mentions(it, names));
+  const [key] =
+    table.keys.find(({ kind }) => kind === "primary" || kind === "partition")?.columns ?? [];
+  if (id === undefined || key === undefined || key === id.name) return false;
+  return id.isKey ? id.isPrimary : mentions({ name: lastWord(data) }, names);
+}

@@ -1,0 +1,99 @@
+import { expect, test } from "vitest";
+import { blockingFindings } from "../../../fixtures/blocking-findings.ts";
+
+const FIND = "Matcher->>Trips DB: read assignments";
+const CLAIM = `Matcher->>Geo index: read positions
+  Matcher->>Trips DB: write assignments [guard=state]`;
+const ROUTE = `Matcher->>Sessions: read sessions
+  Matcher-)Socket servers: [route=registry] offer`;
+const PUSH = "Socket servers-)Driver: push";
+const EXPIRE = "Matcher->>Trips DB: write assignments [guard=state]";
+const PENDING = "Matcher->>Trips DB: read trips [state=pending]";
+
+const job = (period: string, ...steps: string[]) =>
+  ["sequenceDiagram", `loop every ${period}`, ...steps, "end"].join("\n");
+const both = (a: string, b: string) => `${a}\n\`\`\`\n\n\`\`\`\n${b}`;
+
+test.for<[string, string, string[]]>([
+  ["runs every minute", job("1m", FIND, CLAIM, ROUTE, PUSH), []],
+  ["expires offers without a read", job("5s", EXPIRE, PENDING, CLAIM, ROUTE, PUSH), []],
+  [
+    "sends the ride back to the queue",
+    job("5s", FIND, EXPIRE, "Matcher->>Kafka: send [ack=stored]"),
+    [],
+  ],
+  ["writes to the outbox", job("5s", FIND, `${EXPIRE} + write outbox`), []],
+  ["has a slow backstop", both(job("1h", FIND, EXPIRE), job("5s", FIND, CLAIM, ROUTE, PUSH)), []],
+  ["is split in two", both(job("5s", FIND, EXPIRE), job("5s", PENDING, CLAIM, ROUTE, PUSH)), []],
+  [
+    "has a slow first half",
+    both(job("1h", FIND, EXPIRE), job("5s", PENDING, CLAIM, ROUTE, PUSH)),
+    ["job-too-seldom"],
+  ],
+  [
+    "feeds a consumer hourly",
+    both(
+      job("1h", FIND, "Matcher->>Retry queue: send"),
+      ["sequenceDiagram", "Retry queue-)Matcher: deliver [ack=after]", CLAIM, ROUTE, PUSH].join(
+        "\n",
+      ),
+    ),
+    ["job-too-seldom"],
+  ],
+  [
+    "takes silent phones off the map",
+    job("30s", "Matcher->>Geo index: read positions", EXPIRE),
+    [],
+  ],
+  ["runs seldom", job("1000s", FIND, CLAIM, ROUTE, PUSH), ["job-too-seldom"]],
+  ["frees drivers hourly", job("1h", FIND, EXPIRE), ["job-too-seldom"]],
+  ["reads no deadline", job("1s", PENDING, CLAIM, ROUTE, PUSH), ["job-misses-deadline-column"]],
+  [
+    "pushes nothing",
+    job("1s", FIND, "Matcher->>Maps provider: call other", CLAIM, ROUTE),
+    ["job-stops-short"],
+  ],
+])("a job that %s", ([, jobs, rules]) => {
+  const boxes = "| box | kind |\n|-|-|\n| Retry queue | queue |";
+  expect(blockingFindings("uber", { boxes, jobs })).toEqual(rules);
+});
+
+test("a push counts only if the job reaches its server", () => {
+  expect(blockingFindings("uber", { jobs: job("1s", FIND, CLAIM, PUSH) })).toContain(
+    "job-stops-short",
+  );
+});
+
+test("an older sheet keeps its slow job", () => {
+  expect(blockingFindings("uber", [["every 1s", "every 1h"]], 3)).toEqual([]);
+});
+
+const QUEUED = "Trips DB-)Kafka: relay\nKafka-)Matcher: deliver [ack=after]";
+const OFFER = [CLAIM, ROUTE, PUSH].join("\n");
+
+function findingsOfBooking(steps: string, jobs: string) {
+  const book = `sequenceDiagram
+    Rider->>Gateway: book
+    Gateway->>Trip service: book
+    Trip service->>Trips DB: write trips [key=caller] + write outbox
+    Trip service-->>Rider: 201
+    ${steps}`;
+  const boxes = "| box | kind |\n|-|-|\n| Timers | SQS |\n| Temporal | Temporal |";
+  return blockingFindings("uber", { boxes, requests: { book }, jobs });
+}
+
+test.for([
+  ["a consumer's timeout", `${QUEUED}\n${OFFER}\nopt timeout\n${OFFER}\nend`],
+  [
+    "a delayed message",
+    `${QUEUED}\n${OFFER}\nMatcher->>Timers: send [ack=stored]\nTimers-)Matcher: deliver [ack=after]\n${OFFER}`,
+  ],
+  ["a workflow", `${QUEUED.replaceAll("Kafka", "Temporal")}\n${OFFER}`],
+] as const)("beside %s, a job may be slow", ([, steps]) => {
+  expect(findingsOfBooking(steps, job("1h", FIND, OFFER))).toEqual([]);
+});
+
+test("a timeout in memory dies with its server", () => {
+  const steps = `Trip service->>Matcher: match\n${OFFER}\nopt timeout\n${OFFER}\nend`;
+  expect(findingsOfBooking(steps, job("1m", PENDING))).toContain("work-never-resumed");
+});

@@ -1,0 +1,209 @@
+import type { Blueprint, Route } from "../../calculate/blueprint.ts";
+import { ancestorsOf, consumerOf, type Hop } from "../../design/design.ts";
+import { seconds } from "../../quantity/figures.ts";
+import { hasFact } from "../../task/products.ts";
+import type { Stall } from "../../task/timed-work.ts";
+import type { Diagnostic } from "../../text/diagnostic.ts";
+import type { Message } from "../../text/message.ts";
+import { type Finding, gate } from "../check.ts";
+import { defineMessage, type Rule } from "../rule.ts";
+import {
+  finishes,
+  periodSecondsOf,
+  repeatsSteps,
+  resumingJobs,
+  unreadDeadline,
+} from "./resuming-jobs.ts";
+import { timerSeconds, ttlSecondsOf } from "./timer-delays.ts";
+
+/** `when` and `must` are clauses from the task's definition. */
+type Duty = Pick<Stall, "when" | "must"> & { readonly box: string };
+
+const OFFER: Duty = { when: "a driver never answers", must: "ask the next driver", box: "Matcher" };
+
+const MESSAGES = {
+  "work-never-resumed": defineMessage({
+    skill: "retries",
+    isOmission: true,
+    word: (p: Duty): Message => ({
+      what: `If ${p.when}, and ${p.box} has crashed meanwhile, nothing will ${p.must}.`,
+      why: "A timer in a server's memory dies with that server.",
+      hint: "Store a deadline, and let a job in `loop every 5s` take up what is overdue. A delayed message or a workflow engine works too.",
+    }),
+    headline: (p) => ["Stalled work stays stalled", `Nothing will ${p.must}.`],
+    examples: [OFFER],
+  }),
+  "job-too-seldom": defineMessage({
+    skill: "retries",
+    word: (p: Duty & { everySeconds: number; limitSeconds: number }): Message => ({
+      what: `If ${p.when}, ${p.box} takes up to ${seconds(p.everySeconds)} to ${p.must}, but the task allows ${seconds(p.limitSeconds)}.`,
+      why: "Work that stalls just after one run of the job has to wait for the next.",
+      hint: `Run the job in \`loop every ${p.limitSeconds}s\`, or more often.`,
+    }),
+    headline: (p) => [
+      "A job comes too late",
+      `It takes up to ${seconds(p.everySeconds)} to ${p.must}.`,
+    ],
+    examples: [{ ...OFFER, everySeconds: 3_600, limitSeconds: 60 }],
+  }),
+  "job-misses-deadline-column": defineMessage({
+    skill: "retries",
+    isOmission: true,
+    word: (p: Duty & { data: string; table: string; column: string }): Message => ({
+      what: `If ${p.when}, ${p.box} does not notice: the deadline is in \`${p.table}.${p.column}\`, which its job never searches.`,
+      hint: `Begin the job with \`read ${p.data}\`.`,
+    }),
+    headline: (p) => ["A job cannot tell what is overdue", `It never searches \`${p.table}\`.`],
+    examples: [{ ...OFFER, data: "offers", table: "offers", column: "expiresAt" }],
+  }),
+  "job-stops-short": defineMessage({
+    skill: "retries",
+    isOmission: true,
+    word: (p: Duty & { step: string }): Message => ({
+      what: `If ${p.when}, ${p.box} must ${p.must}, but no step of its job leads to a \`${p.step}\`.`,
+      hint: `Draw the job all the way to its \`${p.step}\`, or \`send\` the work back into the request's queue.`,
+    }),
+    headline: (p) => ["A job stops halfway", `It does not ${p.must}.`],
+    examples: [{ ...OFFER, step: "push" }],
+  }),
+  "resuming-not-checked": defineMessage({
+    word: (p: Pick<Stall, "when" | "must">): Message => ({
+      what: `Whether your queue or workflow will ${p.must} if ${p.when}. No step shows its timeout.`,
+    }),
+    examples: [OFFER],
+  }),
+};
+
+export const STALLED_WORK_RULE: Rule<typeof MESSAGES> = {
+  title: "Stalled work is taken up in time",
+  since: 4,
+  statement:
+    "A job that your design relies on must run in time, find its rows and finish its work.",
+  stage: "request",
+  needsAllRequests: true,
+  find: stalledWork,
+  believes: undrawnTimeouts,
+  messages: MESSAGES,
+};
+
+function stalledWork(blueprint: Blueprint, route: Route): Finding[] {
+  return (blueprint.task.stalls ?? [])
+    .filter((stall) => stall.in === route.request)
+    .map((stall) => judgeStall(blueprint, stall, route))
+    .filter((it) => typeof it === "object");
+}
+
+function undrawnTimeouts(blueprint: Blueprint): Diagnostic[] {
+  const unclear = (blueprint.task.stalls ?? []).filter((stall) => {
+    const route = blueprint.route(stall.in);
+    return route !== undefined && judgeStall(blueprint, stall, route) === "unclear";
+  });
+  return unclear.map(({ when, must }) => ({
+    rule: "resuming-not-checked",
+    params: { when, must },
+  }));
+}
+
+function judgeStall(
+  blueprint: Blueprint,
+  stall: Stall,
+  request: Route,
+): Finding | "resumed" | "unclear" {
+  const jobs = resumingJobs(blueprint, stall, request);
+  // A job that finishes the request has its steps in both.
+  const own = request.hops.filter(
+    ({ line }) => !jobs.some(({ hops }) => hops.some((it) => it.line === line)),
+  );
+  const steps = own.filter(({ name }) => stall.data.includes(name));
+  const last = steps.at(-1);
+  if (last === undefined || hasDurableTimer(blueprint, stall, own)) return "resumed";
+  const duty = { when: stall.when, must: stall.must, box: last.from.name };
+  const finding =
+    jobs.length === 0
+      ? gate({ rule: "work-never-resumed", params: duty }, last)
+      : jobFinding(blueprint, stall, request, jobs);
+  if (finding === undefined) return "resumed";
+  if (own.some(({ to }) => hasFact(to, "workflowEngine"))) return "unclear";
+  // A consumer may wait for the answer before it acknowledges. A job then only tidies up, unless it does the work itself.
+  if (!own.some(survivesCrash) || jobs.some((job) => repeatsSteps(stall, job))) return finding;
+  const lasting = steps.filter(
+    (hop) =>
+      hop.verb === "write" &&
+      request.task?.contested.includes(hop.name) === true &&
+      ttlSecondsOf(hop) === Infinity,
+  );
+  const releases = jobs.some(({ hops }) =>
+    hops.some(({ name }) => lasting.some((it) => it.name === name)),
+  );
+  return releases && finding.rule === "job-too-seldom" ? finding : "unclear";
+}
+
+/** Whether a request goes on by itself: by a poll, by a timeout in a consumer or workflow, or by a delayed message. */
+function hasDurableTimer(
+  blueprint: Blueprint,
+  { data, within }: Stall,
+  hops: readonly Hop[],
+): boolean {
+  const earlierConsumers = new Set<Hop | undefined>();
+  for (const hop of hops) {
+    if (hop.from.kind === "client" || timerSeconds(hop) > blueprint.value(within)) continue;
+    if ((hop.isAfterTimeout === true || hop.isRepeated === true) && survivesCrash(hop)) return true;
+    if (!data.includes(hop.name)) continue;
+    if (hop.verb === "read" && timerSeconds(hop) > 0) return true;
+    const followsClaim =
+      earlierConsumers.size > 0 &&
+      (hop.branch === "rare" || hop.isOptional === true || !earlierConsumers.has(consumerOf(hop)));
+    if (followsClaim && survivesCrash(hop)) return true;
+    if ("guard" in hop.attributes && !("key" in hop.attributes))
+      earlierConsumers.add(consumerOf(hop));
+  }
+  return false;
+}
+
+/** Whether a queue, a change stream or a workflow engine has another server take this step after a crash. */
+function survivesCrash(hop: Hop): boolean {
+  const way = [hop, ...ancestorsOf(hop)];
+  if (way.some(({ from }) => hasFact(from, "workflowEngine"))) return true;
+  return way.some(({ from, to, outboxOf, attributes }) =>
+    from.kind === "queue"
+      ? attributes.ack !== "before"
+      : outboxOf !== undefined && to.capacity.role !== "broker",
+  );
+}
+
+/** The first reason why these jobs together do not resume the work. */
+function jobFinding(
+  blueprint: Blueprint,
+  stall: Stall,
+  request: Route,
+  jobs: readonly Route[],
+): Finding | undefined {
+  const limitSeconds = blueprint.value(stall.within);
+  const periodOf = (job: Route): number => periodSecondsOf(blueprint, job);
+  const finishing = jobs.filter((job) => finishes(blueprint, stall, request, job));
+  const [main] = (finishing.length > 0 ? finishing : jobs).toSorted(
+    (a, b) => periodOf(a) - periodOf(b),
+  );
+  const timely = jobs.filter((job) => periodOf(job) <= limitSeconds);
+  const unread = unreadDeadline(blueprint, stall, timely);
+  // One job may expire the work, and another repeat it.
+  const finder =
+    unread && jobs.find((job) => unreadDeadline(blueprint, stall, [job]) === undefined);
+  const job = finder ?? main;
+  const first = job?.hops[0];
+  if (job === undefined || first === undefined) return undefined;
+  const duty = { when: stall.when, must: stall.must, box: first.from.name };
+  const everySeconds = periodOf(job);
+  if (everySeconds > limitSeconds)
+    return gate({ rule: "job-too-seldom", params: { ...duty, everySeconds, limitSeconds } }, first);
+  if (unread !== undefined) {
+    const data = blueprint.hops.find(({ name }) => name === unread.data)?.ownName ?? unread.data;
+    return gate(
+      { rule: "job-misses-deadline-column", params: { ...duty, ...unread, data } },
+      first,
+    );
+  }
+  if (finishing.length > 0) return undefined;
+  const params = { ...duty, step: stall.repeats.at(-1) ?? "" };
+  return gate({ rule: "job-stops-short", params }, job.hops.at(-1) ?? first);
+}

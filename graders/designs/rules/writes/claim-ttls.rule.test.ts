@@ -1,0 +1,37 @@
+import { expect, test } from "vitest";
+import { blockingFindings } from "../../../fixtures/blocking-findings.ts";
+
+const lock = (ttl: string): [string, string] => [
+  "Trips DB: write assignments [guard=state] only if",
+  `Sessions: write assignments [guard=lock, ttl=${ttl}] only if`,
+];
+const NEVER_BUSY: [string, string] = [
+  "write assignments [guard=state] + write trips []",
+  "write trips [guard=state]",
+];
+const PING = "  opt [] on a trip";
+
+test.for<[string, [string, string][], boolean]>([
+  ["nothing else", [NEVER_BUSY], true],
+  ["a stored status", [], false],
+  ["a unique driver in the trips", [NEVER_BUSY, ["driverID index", "driverID unique"]], false],
+  [
+    "a renewal",
+    [NEVER_BUSY, [PING, `Socket servers->>Sessions: write assignments [ttl=30s]\n${PING}`]],
+    false,
+  ],
+])("a short lock with %s", ([, edits, isEarly]) => {
+  const findings = blockingFindings("uber", [lock("30s"), ...edits]);
+  expect(findings.includes("claim-expires-early")).toBe(isEarly);
+});
+
+test.for([
+  ["1m", false],
+  ["1h", true],
+] as const)("an offer that only a TTL of %s ends", ([ttl, isLate]) => {
+  const findings = blockingFindings("uber", [
+    lock(ttl),
+    ["write assignments [guard=state] the next driver", "write trips [guard=state]"],
+  ]);
+  expect(findings.includes("claim-expires-late")).toBe(isLate);
+});

@@ -1,0 +1,143 @@
+import type { Blueprint, Route } from "../../calculate/blueprint.ts";
+import { type Hop, stepOf } from "../../design/design.ts";
+import { seconds } from "../../quantity/figures.ts";
+import type { Claim } from "../../task/design-parts.ts";
+import type { Diagnostic } from "../../text/diagnostic.ts";
+import type { Message } from "../../text/message.ts";
+import { asSentence } from "../../text/phrases.ts";
+import { type Finding, gate } from "../check.ts";
+import { holds } from "../conditions/conditions.ts";
+import { hasOwnData } from "../conditions/unrecognized-steps.ts";
+import { timerSeconds, ttlSecondsOf } from "../freshness/timer-delays.ts";
+import { defineMessage, type Rule } from "../rule.ts";
+import { isEnded, takingsIn } from "./endless-claims.rule.ts";
+
+interface Expiry {
+  readonly box: string;
+  readonly data: string;
+  readonly ttlSeconds: number;
+  readonly limitSeconds: number;
+}
+
+const LOCK: Expiry = { box: "Redis", data: "locks", ttlSeconds: 30, limitSeconds: 1_200 };
+
+/** `ends` and `reason` are clauses from the task's definition. */
+const MESSAGES = {
+  "claim-expires-early": defineMessage({
+    skill: "races",
+    word: (p: Expiry & { reason: string }): Message => ({
+      what: `\`${p.data}\` in ${p.box} expires after ${seconds(p.ttlSeconds)}, but is needed for about ${seconds(p.limitSeconds)}.`,
+      why: `Nothing renews it, so ${p.reason}.`,
+      hint: `Once the claim is confirmed, store it without a TTL, as in \`write ${p.data} [guard=state]\`, and release it at the end.`,
+      lesson: "races",
+    }),
+    headline: (p) => ["A lock expires while it is needed", asSentence(p.reason)],
+    examples: [{ ...LOCK, reason: "a busy driver gets a second ride" }],
+  }),
+  "claim-expires-late": defineMessage({
+    skill: "races",
+    word: (p: Expiry & { ends: string }): Message => ({
+      what: `Only the TTL of \`${p.data}\` in ${p.box} ${p.ends}. That takes ${seconds(p.ttlSeconds)}, but the task allows ${seconds(p.limitSeconds)}.`,
+      hint: `Shorten the TTL to \`ttl=${p.limitSeconds}s\` or less.`,
+      lesson: "races",
+    }),
+    headline: (p) => [
+      "What is taken comes back too late",
+      `It stays taken for ${seconds(p.ttlSeconds)}.`,
+    ],
+    examples: [{ ...LOCK, ttlSeconds: 3_600, ends: "frees a driver who never answers" }],
+  }),
+  "claim-expiry-not-checked": defineMessage({
+    word: (p: Expiry & { reason: string }): Message => ({
+      what: `Whether ${p.reason}, once \`${p.data}\` in ${p.box} has expired.`,
+    }),
+    examples: [{ ...LOCK, reason: "a busy driver gets a second ride" }],
+  }),
+};
+
+export const CLAIM_TTLS_RULE: Rule<typeof MESSAGES> = {
+  title: "A claim expires neither too early nor too late",
+  since: 4,
+  statement: "A lock or hold with a TTL must last for as long as it is needed.",
+  stage: "request",
+  needsAllRequests: true,
+  find: mistimedClaims,
+  believes: unclearExpiries,
+  messages: MESSAGES,
+};
+
+function mistimedClaims(blueprint: Blueprint, route: Route): Finding[] {
+  const findings: Finding[] = [];
+  for (const claim of blueprint.task.claims ?? []) {
+    const early = earlyExpiry(blueprint, claim);
+    if (early?.isCertain === true && route.hops.includes(early.taking))
+      findings.push(gate({ rule: "claim-expires-early", params: early.params }, early.taking));
+    findings.push(...lateExpiry(blueprint, claim, route));
+  }
+  return findings;
+}
+
+function unclearExpiries(blueprint: Blueprint): Diagnostic[] {
+  return (blueprint.task.claims ?? [])
+    .flatMap((claim) => earlyExpiry(blueprint, claim) ?? [])
+    .filter(({ isCertain }) => !isCertain)
+    .map(({ params }) => ({ rule: "claim-expiry-not-checked", params }));
+}
+
+/** The longest-lived write of a claim, if even that expires too early and nothing renews it. */
+function earlyExpiry(
+  blueprint: Blueprint,
+  claim: Claim,
+): { taking: Hop; params: Expiry & { reason: string }; isCertain: boolean } | undefined {
+  const { lasts, takenBy, endsIn } = claim;
+  const takings = blueprint.routes.flatMap((route) => takingsIn(blueprint, claim, route));
+  const [taking] = takings.toSorted((a, b) => ttlSecondsOf(b) - ttlSecondsOf(a));
+  if (lasts === undefined || taking === undefined) return undefined;
+  const params = { ...expiryOf(taking, blueprint.value(lasts.for)), reason: lasts.why };
+  if (params.ttlSeconds >= params.limitSeconds) return undefined;
+  const exemptions = lasts.unless.filter((it) => holds(blueprint, it) === true);
+  // A key of a table is proof. A step only may do what is needed.
+  if (exemptions.some((it) => "field" in it)) return undefined;
+  const places = [endsIn, ...takenBy.map((it) => it.in)];
+  const renews = (hop: Hop): boolean =>
+    stepOf(hop) === stepOf(taking) &&
+    hop.isDelete !== true &&
+    timerSeconds(hop) < params.ttlSeconds;
+  // A job that notifies somebody makes new claims.
+  const others = blueprint.routes.filter(({ request, hops }) =>
+    request === undefined
+      ? !hops.some(({ verb }) => verb === "push" || verb === "call")
+      : !places.includes(request),
+  );
+  const mayBeRenewed = others.some(({ hops }) => hops.some(renews));
+  const mayBeStored = blueprint.routes
+    .filter(({ request }) => takenBy.some((it) => it.in === request))
+    .some(({ hops }) => hops.some((hop) => isReadBack(blueprint, hop)));
+  return { taking, params, isCertain: exemptions.length === 0 && !mayBeRenewed && !mayBeStored };
+}
+
+/** Whether a step writes data of the author's own that a guard or a read consults, and that may thus be the claim. */
+function isReadBack(blueprint: Blueprint, write: Hop): boolean {
+  if (write.verb !== "write" || !hasOwnData(blueprint, write)) return false;
+  return (
+    "guard" in write.attributes ||
+    blueprint.hops.some((hop) => stepOf(hop) === `read ${write.name}`)
+  );
+}
+
+function lateExpiry(blueprint: Blueprint, claim: Claim, route: Route): Finding[] {
+  const takings = takingsIn(blueprint, claim, route);
+  const [taking] = takings.toSorted((a, b) => ttlSecondsOf(a) - ttlSecondsOf(b));
+  if (claim.within === undefined || taking === undefined) return [];
+  const params = { ...expiryOf(taking, blueprint.value(claim.within)), ends: claim.ends };
+  if (params.ttlSeconds <= params.limitSeconds || params.ttlSeconds === Infinity) return [];
+  const endsOtherwise =
+    isEnded(blueprint, claim, taking, route) ||
+    claim.unless.some((it) => holds(blueprint, it) === true);
+  return endsOtherwise ? [] : [gate({ rule: "claim-expires-late", params }, taking)];
+}
+
+function expiryOf(taking: Hop, limitSeconds: number): Expiry {
+  const data = taking.ownName ?? taking.name;
+  return { box: taking.to.name, data, ttlSeconds: ttlSecondsOf(taking), limitSeconds };
+}
