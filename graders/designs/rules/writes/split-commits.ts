@@ -38,6 +38,8 @@ export function splitCommits(blueprint: Blueprint, route: Route): Finding[] {
     const second = writes.find((it) => it.name === other && !isAlternative(it, first));
     if (second === undefined || second.line < first.line || second.isDelete === true) return [];
     if (writes.some((it) => it.name === data && commitTogether(it, second, writes))) return [];
+    // If a unique key has decided, an unguarded second row only mirrors the first.
+    if (first.attributes.guard === "unique" && second.attributes.guard === "none") return [];
     if (isRepaired(blueprint, first, second)) return [];
     const params = { request, data, other, reason: why };
     return dualWrite(blueprint, route, first, second).map((finding) =>

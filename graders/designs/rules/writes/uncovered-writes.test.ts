@@ -13,6 +13,18 @@ const CLOSE = "Closer->>Auction DB: write auctions";
 
 test.for<WriteCase>([
   ["a second row is only checked", "uber", [[ACCEPT, CHECKED]], ["lost-update"]],
+  [
+    "a unique key spans both rows",
+    "uber",
+    [
+      [
+        ACCEPT,
+        "write trips [guard=unique]\nTrip service->>Trips DB: write assignments [guard=none]",
+      ],
+      ["driverID index", "driverID unique"],
+    ],
+    [],
+  ],
   ["both rows have a condition", "uber", [[ACCEPT, CHECKED.replace("check", "state")]], []],
   [
     "a lock covers both rows",

@@ -19,6 +19,8 @@ export function isUncovered(blueprint: Blueprint, { hops }: Route, write: Hop): 
     const { guard } = hop.attributes;
     if (commitTogether(hop, write, writes) && (!reliesOnRead || guard === "unique")) return true;
     if (hops.indexOf(hop) > hops.indexOf(write)) return false;
+    // A unique key can span both rows, as with one open ride for each driver.
+    if (guard === "unique" && hop.attributes.key === undefined && !reliesOnRead) return true;
     const isLock = hop.to.kind === "cache" || !blueprint.data(hop.name).isListed;
     return hop.name === write.name || guard === "owner" || (isLock && !isRecordOfKeys(hop));
   };
