@@ -1,5 +1,6 @@
 import { expect, test } from "vitest";
 import { gradeEdited } from "../../fixtures/design-sheet.ts";
+import { ANSWER_LINES } from "../sheet/tables/answer-lines.ts";
 
 type Edit = [string, string];
 
@@ -71,6 +72,18 @@ test.for<[string, string, Edit[], string]>([
       ],
     ],
     "step-missing",
+  ],
+  [
+    "an unrelated read is named",
+    "twitter",
+    [["Follows DB: read follows []", "Tweets DB: read attempts [postFix1=post.read-attempts]"]],
+    "known-flaw",
+  ],
+  [
+    "nothing else could find the rows",
+    "twitter",
+    [[", index (followeeID, followerID))", `)\n${ANSWER_LINES.otherWay("post", "follows")}`]],
+    "lookup-scans",
   ],
 ])("fails from the fourth edition: %s", ([, slug, edits, rule]) => {
   expect(failuresOf(slug, edits)).toContain(rule);

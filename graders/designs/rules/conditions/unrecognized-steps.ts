@@ -133,7 +133,7 @@ function mayBeStep(
     before.length > 0 &&
     !route.hops.some((it) => hasShape(it, route, condition));
   if (hop.verb !== verb || (takes(route, step) && !isTooLate)) return false;
-  if (hasOwnData(blueprint, hop)) return true;
+  if (hasOwnData(blueprint, hop)) return mayCarry(blueprint, hop, name);
   const { isListed, isFile } = blueprint.data(hop.name);
   const isFill = hop.verb === "write" && hop.branch === "miss";
   // A guard on one table can protect another.

@@ -34,7 +34,7 @@ const toolAfter = (steps: string): Edit => [
 test.for<Case>([
   ["a batch replaces a total", "url-shortener", [OVERWRITE], ["total-overwritten"]],
   ["a batch replaces a bucket", "top-k", [OVERWRITE], ["total-overwritten"]],
-  ["no owner is asked", "top-k", [[GATHER, ""]], ["derived-without-source"]],
+  ["no owner is asked", "top-k", [[GATHER, ""]], ["window-stands-still", "derived-without-source"]],
   ["one owner is asked", "top-k", [["route=all", "route=any"]], ["ranking-misses-owners"]],
   ["events go anywhere", "top-k", [TO_ANY], ["ranking-of-partial-totals"]],
   [
@@ -96,6 +96,16 @@ test.for<[string, string, Edit[]]>([
     "the ranker reads a shared store",
     "top-k",
     [TO_ANY, [GATHER, "Ranker->>Counts DB: read counts"]],
+  ],
+  [
+    "the followed celebrities are cached",
+    "twitter",
+    [
+      [
+        "Feed service->>Follows DB: read follows [] only the celebrities",
+        "Feed service->>Feed cache: read followedCelebs [ttl=1m]\nopt miss\nFeed service->>Follows DB: read follows\nend",
+      ],
+    ],
   ],
   ["a list has two names", "twitter", [["read celebrityTweets", "read vipPosts"]]],
   [

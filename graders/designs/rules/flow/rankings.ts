@@ -105,8 +105,9 @@ function partialRanking(
   // Sketches are made to be added up, so a server that collects sketches is taken to do that.
   const isSummed =
     accesses.some(({ from }) => from !== owner) ||
-    write?.attributes.mode === "add" ||
-    (call !== undefined && /sketch|cms/i.test(`${access.data} ${owner.name}`));
+    (call === undefined
+      ? write?.attributes.mode === "add"
+      : /sketch|cms/i.test(`${access.data} ${owner.name}`));
   if (isSummed || isStreamProcessor(owner) || !splitsTotals(blueprint, intake, ranking))
     return undefined;
   const params = { ...access, key: ranking.by };

@@ -41,7 +41,7 @@ function isRegistry(blueprint: Blueprint, listener: Route, read: Hop): boolean {
     (it) =>
       it.verb === "write" &&
       it.isDelete !== true &&
-      it.name === read.name &&
+      (it.name === read.name || [it, read].every(({ name }) => CONNECTION.test(name))) &&
       it.to === read.to &&
       it.branch !== "miss",
   );

@@ -1,5 +1,5 @@
 import type { Blueprint } from "../../calculate/blueprint.ts";
-import { tableOf } from "../../calculate/placement-of.ts";
+import { placementOf, tableOf } from "../../calculate/placement-of.ts";
 import type { Hop } from "../../design/design.ts";
 import { acceptsVouching } from "../../task/editions/vouching.ts";
 
@@ -8,17 +8,24 @@ import { acceptsVouching } from "../../task/editions/vouching.ts";
  * tables, some step must carry the data from one table to the other.
  */
 export function mayCarry(blueprint: Blueprint, hop: Hop, name: string): boolean {
-  if (acceptsVouching(blueprint.edition) || !blueprint.data(hop.name).isListed) return true;
+  if (acceptsVouching(blueprint.edition) || !isRecognized(blueprint, hop)) return true;
   const table = tableOf(blueprint, { name });
   if (table === undefined || table === tableOf(blueprint, hop)) return true;
   const [source, target] = hop.verb === "read" ? [name, hop.name] : [hop.name, name];
   return blueprint.routes.some(({ hops, task }) => {
     // Another user's request does not finish this request's write.
     if (hop.verb === "write" && task?.isInternal === false) return false;
-    const drawn = hops.filter(({ isStandIn }) => isStandIn !== true);
+    const drawn = hops.filter(({ isStandIn, branch }) => isStandIn !== true && branch !== "miss");
     const start = drawn.findIndex(
       (it) => it.name === source || (it.verb === "deliver" && it.parent === undefined),
     );
     return start >= 0 && drawn.slice(start).some((it) => it.verb === "write" && it.name === target);
   });
+}
+
+/** Whether kata knows what a step's data is: the task lists it, or each column of the table that is read has a role. */
+function isRecognized(blueprint: Blueprint, hop: Hop): boolean {
+  if (blueprint.data(hop.name).isListed) return true;
+  const placement = hop.verb === "read" ? placementOf(blueprint, hop) : undefined;
+  return placement !== undefined && placement.roles.size >= placement.table.columns.length;
 }

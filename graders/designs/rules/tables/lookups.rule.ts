@@ -12,6 +12,7 @@ import {
   answersTo,
   entityIdsOf,
   findsChildren,
+  furtherColumns,
   type KeyedRead,
   keyedReads,
   playsAny,
@@ -23,6 +24,8 @@ import { LOOKUP_MESSAGES } from "./lookup-messages.ts";
 import { columnFinding, entityFindings, isDenied, spareColumns } from "./missing-data.ts";
 import { hasNaturalKey } from "./natural-key.ts";
 import { oneRowFinding } from "./one-row.ts";
+import { acceptsVouching } from "../../task/editions/vouching.ts";
+import { isSameName } from "../../text/names.ts";
 
 export const LOOKUPS_RULE: Rule<typeof LOOKUP_MESSAGES> = {
   title: "A key serves each read of a database",
@@ -94,7 +97,7 @@ function findingOf(
   const isByNaturalKey = (it: Placement): boolean =>
     hasNaturalKey(it) && !findsChildren(lookup, it.entity);
   if (placements.some(isByNaturalKey)) return undefined;
-  if (isBelieved(model, read, all)) return undefined;
+  if (isBelieved(blueprint, read, all)) return undefined;
   const unnamed = unnamedKey(model, read);
   if (unnamed !== undefined) return unnamed;
   const placement = placements.find((it) => hasSought(read, it));
@@ -126,9 +129,21 @@ function findingOf(
 }
 
 /** Whether the candidate has answered that a read finds its rows in a way that kata cannot verify. */
-function isBelieved(model: BoundModel, read: KeyedRead, all: readonly KeyedRead[]): boolean {
+function isBelieved(blueprint: Blueprint, read: KeyedRead, all: readonly KeyedRead[]): boolean {
+  const { model } = blueprint.design.keys;
   const answer = answersTo(model, read).findLast((it) => !isForAnother(it, read, all));
-  return answer?.way === "other" || answer?.way === "knownKey";
+  if (answer?.way !== "other" && answer?.way !== "knownKey") return false;
+  if (acceptsVouching(blueprint.edition)) return true;
+  if (answer.way === "knownKey")
+    return read.placements.some((it) =>
+      it.table.keys.some((key) => furtherColumns(read, it, key).length > 0),
+    );
+  // Something must be there to find the rows: an earlier read, or a table that kata cannot match.
+  const matched = [...model.placements.values()].flat().map(({ table }) => table);
+  return (
+    read.followsRead ||
+    model.tables.some((it) => !matched.includes(it) && !isSameName(it.name, "outbox"))
+  );
 }
 
 function hasSought({ lookup }: KeyedRead, { roles }: Placement): boolean {
