@@ -16,8 +16,8 @@ test.for<[string, string, string, string[]]>([
   [
     "trusts a lock in a cache",
     BID,
-    `${LEASE}\nAPI->>Auction DB: write auctions`,
-    ["scenario-not-handled"],
+    `${LEASE}\nAPI->>Auction DB: write auctions [guard=lock]`,
+    ["guard-bypassed", "scenario-not-handled"],
   ],
   ["backs that lock with a condition", BID, `${LEASE}\n${BID}`, []],
 ])("a hot auction that %s", ([, from, to, rules]) => {

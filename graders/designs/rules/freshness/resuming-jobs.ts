@@ -37,6 +37,16 @@ export function repeatsSteps({ data, repeats }: Stall, { hops }: Route): boolean
   return finds && hops.slice(at + 1).some(goesOn);
 }
 
+/** Whether a job sends work into a queue that only this request uses. */
+export function requeues({ routes }: Blueprint, request: Route, job: Route): boolean {
+  return job.hops.some(({ verb, to }) => {
+    const users = routes.filter(
+      ({ task, hops }) => task !== undefined && hops.some(({ from }) => from === to),
+    );
+    return verb === "send" && users.length === 1 && users[0] === request;
+  });
+}
+
 /** How often a job runs. A consumer runs as often as the quickest job that sends to its queue. */
 export function periodSecondsOf({ hops }: Blueprint, job: Route): number {
   const sends = hops.filter(({ verb, to }) => verb === "send" && to === job.hops[0]?.from);

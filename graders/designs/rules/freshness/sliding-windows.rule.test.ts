@@ -18,6 +18,14 @@ test.for<[string, string[]]>([
   expect(blockingFindings("top-k", [[KEY, key]])).toEqual(rules);
 });
 
+test("a table of the author's own may hold the buckets", () => {
+  const findings = blockingFindings("top-k", [
+    [KEY, "hour pk, videoID pk"],
+    ["takedowns(", "recent(videoID pk, minute pk, n)\ntakedowns("],
+  ]);
+  expect(findings).toEqual([]);
+});
+
 test("a stream processor may keep the buckets, and store only totals", () => {
   const findings = blockingFindings("top-k", [
     [KEY, "span pk, videoID pk"],

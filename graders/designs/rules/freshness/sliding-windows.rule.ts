@@ -7,7 +7,7 @@ import type { Message } from "../../text/message.ts";
 import { type Finding, gate } from "../check.ts";
 import { defineMessage, type Rule } from "../rule.ts";
 import { lateSources } from "./late-sources.rule.ts";
-import { bucketSeconds } from "./time-buckets.ts";
+import { bucketSeconds, hasUnmatchedBuckets } from "./time-buckets.ts";
 import { timerSeconds } from "./timer-delays.ts";
 
 interface Sums {
@@ -78,7 +78,11 @@ function stuckWindows(blueprint: Blueprint, reader: Route): Finding[] {
     if (window.readIn !== reader.request || write === undefined) continue;
     const sums = sumsAt(blueprint, window, write);
     const width = finestBucket(blueprint, window, writes) ?? 0;
-    if (width > sums.limitSeconds && onlyGrows(blueprint, window, writes)) {
+    if (
+      width > sums.limitSeconds &&
+      onlyGrows(blueprint, window, writes) &&
+      !hasUnmatchedBuckets(blueprint)
+    ) {
       const params = { ...sums, bucketSeconds: width === Infinity ? null : width };
       findings.push(gate({ rule: "window-without-buckets", params }, write));
     }
@@ -95,6 +99,7 @@ function stuckWindows(blueprint: Blueprint, reader: Route): Finding[] {
 }
 
 function unclearWindows(blueprint: Blueprint): Diagnostic[] {
+  if (blueprint.routes.some((route) => stuckWindows(blueprint, route).length > 0)) return [];
   const unclear: Diagnostic[] = [];
   for (const window of blueprint.task.windows ?? []) {
     const writes = firstWrites(blueprint, window);

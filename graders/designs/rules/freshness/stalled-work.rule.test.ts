@@ -93,6 +93,13 @@ test.for([
   expect(findingsOfBooking(steps, job("1h", FIND, OFFER))).toEqual([]);
 });
 
+test("a job that puts the ride back into its queue must run in time", () => {
+  const steps = `${QUEUED.replaceAll("Kafka", "Timers")}\n${OFFER}`;
+  expect(findingsOfBooking(steps, job("1h", PENDING, "Matcher->>Timers: send"))).toContain(
+    "job-too-seldom",
+  );
+});
+
 test("a timeout in memory dies with its server", () => {
   const steps = `Trip service->>Matcher: match\n${OFFER}\nopt timeout\n${OFFER}\nend`;
   expect(findingsOfBooking(steps, job("1m", PENDING))).toContain("work-never-resumed");

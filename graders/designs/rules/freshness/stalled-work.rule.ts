@@ -11,6 +11,7 @@ import {
   finishes,
   periodSecondsOf,
   repeatsSteps,
+  requeues,
   resumingJobs,
   unreadDeadline,
 } from "./resuming-jobs.ts";
@@ -125,7 +126,11 @@ function judgeStall(
   if (finding === undefined) return "resumed";
   if (own.some(({ to }) => hasFact(to, "workflowEngine"))) return "unclear";
   // A consumer may wait for the answer before it acknowledges. A job then only tidies up, unless it does the work itself.
-  if (!own.some(survivesCrash) || jobs.some((job) => repeatsSteps(stall, job))) return finding;
+  if (
+    !own.some(survivesCrash) ||
+    jobs.some((job) => repeatsSteps(stall, job) || requeues(blueprint, request, job))
+  )
+    return finding;
   const lasting = steps.filter(
     (hop) =>
       hop.verb === "write" &&

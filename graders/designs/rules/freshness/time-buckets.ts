@@ -23,6 +23,15 @@ export function bucketSeconds(blueprint: Blueprint, data: string): number | unde
   return isKnown ? Math.min(...known) : undefined;
 }
 
+/** Whether a table that kata has not matched with the task may hold time buckets. */
+export function hasUnmatchedBuckets(blueprint: Blueprint): boolean {
+  const { tables, placements } = blueprint.design.keys.model;
+  const matched = new Set([...placements.values()].flat().map(({ table }) => table));
+  return tables.some(
+    (table) => !matched.has(table) && (bucketSecondsIn(blueprint, table) ?? Infinity) < Infinity,
+  );
+}
+
 function bucketSecondsIn(blueprint: Blueprint, table: WrittenEntity): number | undefined {
   const { model } = blueprint.design.keys;
   const keyed = table.columns.filter(
