@@ -19,7 +19,7 @@ test.for([
       edition,
       names: `policy: ${policy}`,
       putTask: { mustFollow },
-      put: `API->>DB: write rows\n${steps}`,
+      put: `API->>DB: write rows [key=caller]\n${steps}`,
     });
     expect(gates.some(({ rule }) => rule === "dual-write")).toBe(isLost);
   },

@@ -6,13 +6,14 @@ import {
   consumerOf,
   type Design,
   type Hop,
+  type Path,
   isDurableWrite,
   precedesReply,
   rootOf,
 } from "./design.ts";
 
-/** The editions in which the policy's retries also repeat a message to a queue. Earlier editions need `fail=retry`. */
-const RETRIED_SENDS: EditionRange = { sinceEdition: 4 };
+/** The editions in which the policy's retries cover every step. Earlier, they cover only a keyed request's own steps. */
+const ALL_STEPS_RETRIED: EditionRange = { sinceEdition: 4 };
 
 /** Whether a caller repeats this call if it gets no answer. The design's policy applies only to clients. */
 export function isResent(
@@ -39,11 +40,13 @@ export function isCoveredByResend(effect: Hop, policy: Policy | undefined): bool
  */
 export function finishingPolicy(
   { design, edition }: { readonly design: Design; readonly edition: Edition },
-  request: { readonly mustFollow: readonly string[] } | undefined,
+  { task, hops }: Path & { readonly task: { readonly mustFollow: readonly string[] } | undefined },
   effect: Hop,
 ): Policy | undefined {
-  const isReached = consumerOf(effect) === undefined || isInForce(RETRIED_SENDS, edition);
-  return isReached && request?.mustFollow.length === 0 ? (design.policy?.values ?? {}) : undefined;
+  const isKeyed = hops.some(({ attributes }) => attributes.key === "caller");
+  const isReached =
+    (isKeyed && consumerOf(effect) === undefined) || isInForce(ALL_STEPS_RETRIED, edition);
+  return isReached && task?.mustFollow.length === 0 ? (design.policy?.values ?? {}) : undefined;
 }
 
 export function pacesRetries({ backoff = "none", budget = "none" }: Policy): boolean {

@@ -26,7 +26,7 @@ export function crashModelOf(blueprint: Blueprint, requirement: Requirement): Cr
   const all = programsOf(
     { ...route, hops: route.hops.filter(isTaken) },
     effect,
-    finishingPolicy(blueprint, route.task, effect),
+    finishingPolicy(blueprint, route, effect),
   );
   const repairReads = repairReadsFor(blueprint, requirement);
   const isPolled = (hop: Hop): boolean =>

@@ -173,18 +173,18 @@ function commitmentsBefore(blueprint: Blueprint, { hops }: Route, effect: Hop): 
 /** Whether the caller sees this step fail and retries, so that the step is required only after a reply. */
 function isReported(
   blueprint: Blueprint,
-  { task }: Route,
+  route: Route,
   effect: Hop,
   first: Hop | undefined,
 ): boolean {
   const isCritical = blueprint.data(effect.name).loss === "never";
   const { retries } = { ...blueprint.design.policy?.values, ...rootOf(effect).attributes };
   const isKeyed = first?.attributes.key === "caller" && isDurableWrite(effect) && retries !== "0";
-  if (isCoveredByResend(effect, finishingPolicy(blueprint, task, effect))) return true;
+  if (isCoveredByResend(effect, finishingPolicy(blueprint, route, effect))) return true;
   return (
     precedesReply(effect) &&
     !effect.isHandOff &&
     (isCritical || isKeyed) &&
-    task?.mustFollow.includes(stepOf(effect)) !== true
+    route.task?.mustFollow.includes(stepOf(effect)) !== true
   );
 }
