@@ -185,6 +185,22 @@ export const READING = {
     what: `"${written}" is part of the comment, so it does not count.`,
     action: inEveryFace("Move the comment to the end."),
   }),
+  "attribute-implied": (p: { name: string; value: string; written: string }): Message => ({
+    what: `You wrote \`${p.written}\`, so kata has read this step as \`[${p.name}=${p.value}]\`.`,
+  }),
+  "step-read-as-column": (p: { column: string; holds: string }): Message => ({
+    what: `kata assumes that this step uses \`${p.column}\` for ${p.holds}.`,
+  }),
+  "steps-read-as-miss": (p: { box: string }): Message => ({
+    what: `kata assumes that the steps up to the write to ${p.box} run only if this read misses.`,
+  }),
+  "batch-inside-comment": (p: { timer: string }): Message => ({
+    what: "Only a comment mentions batches, so kata counts this step once for each request.",
+    action: {
+      ...inNotation(`Put the step between the lines \`loop ${p.timer}\` and \`end\`.`),
+      app: "Select the step, and enter a time under “Runs every”.",
+    },
+  }),
   ...STATEMENT_MESSAGES,
   "tick-without-question": (): Message => ({
     what: "kata cannot tell which question this ticked answer belongs to, because the question's heading or the answer's letter is missing.",

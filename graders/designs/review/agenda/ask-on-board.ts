@@ -97,7 +97,7 @@ export function howToDraw({ hops }: Blueprint, step: string): string | undefined
   if (verb !== "read" && verb !== "write") return undefined;
   return hops.some((hop) => hop.name === name)
     ? `In Trace, click “${verb}” beside that data.`
-    : `This must be separate data, not a column. In Trace, click a database or another store to add it, and then click “${verb}” beside it.`;
+    : `In Trace, click a store to add this data, and then click “${verb}” beside it. If it is a column, name it in its table, and ${verb} that table.`;
 }
 
 /** What a request fails to do without this step, in the task's words and not in the notation's. */

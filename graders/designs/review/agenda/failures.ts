@@ -86,7 +86,8 @@ function gapOf(
 /** Tells the hot keys of one store apart. Undefined for any other finding. */
 function hotKeyOf({ rule, params }: ReportedFinding): string | undefined {
   if (rule === "hot-key-reads") return `hotKey.read.${params.data}`;
-  const isWrite = rule === "hot-key-writes" || rule === "hot-row-locked";
+  const isWrite =
+    rule === "hot-key-writes" || rule === "hot-key-inserts" || rule === "hot-row-locked";
   return isWrite ? `hotKey.write.${params.data}` : undefined;
 }
 

@@ -5,6 +5,7 @@ import { assignBest } from "../../text/assign-best.ts";
 import { isPlural, isSameName, normalizeName } from "../../text/names.ts";
 import { columnFit, FIT } from "./match-entities.ts";
 import { isList } from "./read-column.ts";
+import { purposeOf } from "../../text/field-purpose.ts";
 
 const RECORD_TYPE =
   /^\W*(?:\w*blob|bytea|bytes|varbinary|proto(?:buf)?|avro|thrift|xml|struct|object|document|hstore)\b/i;
@@ -21,10 +22,20 @@ export function statedRoles(
     const role = entity.columns.find(({ name }) => isSameName(name, holds));
     const written = columnNamed(table, column);
     if (role === undefined || written === undefined) continue;
-    if (mayHoldSeveral(written) || ![...roles.values()].includes(written))
+    const taken = [...roles].filter(([, it]) => it === written).map(([name]) => name);
+    if (mayHoldSeveral(written) || taken.every((name) => mayShareColumn(name, role.name)))
       roles.set(role.name, written);
   }
   return roles;
+}
+
+/** Whether two roles fit one column: an ID that the client chooses is also its idempotency key. */
+export function mayShareColumn(...roles: [string, string]): boolean {
+  const others = roles.filter((role) => purposeOf(role) !== "key");
+  return (
+    others.length === 1 &&
+    others.every((role) => role.endsWith("ID") && purposeOf(role) === undefined)
+  );
 }
 
 /** Whether a column is a list or a document, which can have several roles. Prisma's `@map` is not a map type. */
@@ -88,7 +99,10 @@ export function withOwnId(entity: Entity, table: WrittenEntity, roles: Roles): R
   // The `order_id` of `payment_orders` is the row's ID, although it is named like another role.
   const isNamedAfterTable = normalizeName(`${table.name} id`).endsWith(normalizeName(key.name));
   const other = entity.columns.find(({ name }) => roles.get(name) === key);
-  const isFree = other === undefined || (isNamedAfterTable && other.holds === undefined);
+  const isFree =
+    other === undefined ||
+    mayShareColumn(id.name, other.name) ||
+    (isNamedAfterTable && other.holds === undefined);
   return isFree ? new Map(roles).set(id.name, key) : roles;
 }
 

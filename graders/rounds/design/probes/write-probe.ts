@@ -170,7 +170,11 @@ function prediction(
 
 /** The task's own story of the hot key, or the request that a scene is about, with a space after it. */
 function leadIn({ system }: Session, { check, fault }: WeakPoint): string {
-  if (fault.rule !== "hot-key-reads" && fault.rule !== "hot-key-writes") {
+  if (
+    fault.rule !== "hot-key-reads" &&
+    fault.rule !== "hot-key-writes" &&
+    fault.rule !== "hot-key-inserts"
+  ) {
     const request = fault.params !== undefined && "request" in fault.params && fault.params.request;
     const label = request && system.design?.requests[request]?.label;
     return label && !adviceOn(check.id).asksForBox ? `Take “${label}”. ` : "";

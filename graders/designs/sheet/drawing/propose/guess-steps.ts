@@ -176,7 +176,10 @@ function dataIn(
 }
 
 /** The exact label that a block's English suggests, if any. */
-export function guessLabel({ keyword, label }: Frame): string | undefined {
+export function guessLabel({
+  keyword,
+  label,
+}: Pick<Frame, "keyword" | "label">): string | undefined {
   if (keyword === "loop") {
     const seconds = periodIn(label.toLowerCase());
     if (!seconds) return /^every|period|timer|cron/i.test(label) ? "every 1m" : undefined;
@@ -190,6 +193,20 @@ export function guessLabel({ keyword, label }: Frame): string | undefined {
   if (/error|fail|retry|duplicate|invalid|conflict|collision|reject|declined|already/i.test(label))
     return "failure";
   return /rare/i.test(label) ? "rarely" : undefined;
+}
+
+/** The timer that the English of a server's write or message suggests, such as `every 10s`, unless it is in a loop. */
+export function guessBatch(
+  { from, text, frames }: Call,
+  operation: string | undefined,
+): string | undefined {
+  if (from.kind === "client" || frames.some(({ keyword }) => keyword === "loop")) return undefined;
+  if (operation !== "write" && operation !== "send") return undefined;
+  const [label = ""] = /\b(?:every|once an?) .*/i.exec(text) ?? [];
+  if (periodIn(label.toLowerCase())) return guessLabel({ keyword: "loop", label });
+  return /(?<!not )\b(?:in batches|batched|buffered)\b|^batch\b/i.test(text)
+    ? "every 1s"
+    : undefined;
 }
 
 /** An interval in prose. Only English spellings of "day" count, or "for each tag" would match the German "Tag". */

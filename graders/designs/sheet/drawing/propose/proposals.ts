@@ -5,6 +5,7 @@ import type { NumberedLine } from "../../../text/numbered-line.ts";
 import type { Call } from "../call.ts";
 import { type Frame, STATEMENT_END } from "../read-sequence.ts";
 import { escapeForMermaid, printMessage, withMessage } from "../step-label.ts";
+import { guessBatch } from "./guess-steps.ts";
 
 const MEANINGS: Readonly<Record<string, string>> = {
   "": "a plain call, which reads and writes no data",
@@ -55,29 +56,20 @@ export class Proposals {
   }
 
   /** Asks which typed step a free-text message means. Each choice keeps the attributes, and the text as a comment. */
-  addStep({ line, from, to, text }: Call, steps: readonly string[]): void {
+  addStep(call: Call, steps: readonly string[]): void {
+    const { line, from, to, text } = call;
+    const [guess = ""] = steps;
+    const timer = guessBatch(call, guess.split(" ")[0]);
+    const batched = timer && `${guess} in batches ${timer}`;
     this.add(
       line,
       { rule: "confirm-step", params: { from: from.name, to: to.name, text } },
-      steps.map((step) => [step, MEANINGS[step] ?? ""]),
-      (source, step) =>
-        withMessage(source, ({ parts, comment }) => {
-          if (step === "")
-            return { parts: [{ words: "", pairs: [] }], comment: printMessage({ parts, comment }) };
-          const english = parts.map(({ words }) => words).join(" + ");
-          const isPrefix =
-            english.startsWith(step) && /^(?:$|[ ,:](?!\+))/.test(english.slice(step.length));
-          const kept = isPrefix
-            ? english.slice(step.length).replace(/^[,:]/, "")
-            : english.replace(/^\+.*/, "($&)");
-          const typed = step.split(" + ").map((words, at, all) => {
-            const own =
-              all.length === parts.length ? parts.slice(at, at + 1) : at === 0 ? parts : [];
-            const pairs = own.flatMap((it) => it.pairs ?? []);
-            return { words, pairs: pairs.length > 0 ? pairs : undefined };
-          });
-          return { parts: typed, comment: `${kept} ${comment}`.trim() };
-        }),
+      (batched ? [batched, ...steps] : steps).map((step) => [step, MEANINGS[step] ?? ""]),
+      (source, answer) => {
+        if (answer !== batched) return withStep(source, answer);
+        const [indent] = /^\s*/.exec(source) ?? [""];
+        return `${indent}loop ${timer}\n  ${withStep(source, guess)}\n${indent}end`;
+      },
     );
   }
 
@@ -143,4 +135,24 @@ export class Proposals {
       `${escaped.map((it) => indent + it).join("\n")} ${hidden}`.trimEnd(),
     );
   }
+}
+
+/** A line with this typed step in front of its English. */
+function withStep(source: string, step: string): string {
+  return withMessage(source, ({ parts, comment }) => {
+    if (step === "")
+      return { parts: [{ words: "", pairs: [] }], comment: printMessage({ parts, comment }) };
+    const english = parts.map(({ words }) => words).join(" + ");
+    const isPrefix =
+      english.startsWith(step) && /^(?:$|[ ,:](?!\+))/.test(english.slice(step.length));
+    const kept = isPrefix
+      ? english.slice(step.length).replace(/^[,:]/, "")
+      : english.replace(/^\+.*/, "($&)");
+    const typed = step.split(" + ").map((words, at, all) => {
+      const own = all.length === parts.length ? parts.slice(at, at + 1) : at === 0 ? parts : [];
+      const pairs = own.flatMap((it) => it.pairs ?? []);
+      return { words, pairs: pairs.length > 0 ? pairs : undefined };
+    });
+    return { parts: typed, comment: `${kept} ${comment}`.trim() };
+  });
 }

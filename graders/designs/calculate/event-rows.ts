@@ -1,0 +1,34 @@
+import type { Hop } from "../design/design.ts";
+import { lastWord } from "../text/names.ts";
+import type { Blueprint } from "./blueprint.ts";
+
+const COUNTER = /^(?:n|num|cnt|count|counter|total|sum|value|hit|visit|view|click)$/;
+
+/**
+ * Where the rows of one key go, if a write adds a row for each event instead of raising the task's counter. Its table
+ * then has no count, and allows many rows for what is counted. Undefined for any other write.
+ */
+export function eventRowsOf(
+  blueprint: Blueprint,
+  { verb, name, to, attributes }: Hop,
+): "spread" | "onePartition" | undefined {
+  const { entity = "", batchRows } = blueprint.data(name);
+  const { keys, partitions } = blueprint.design;
+  const [main] = keys.model.placements.get(entity) ?? [];
+  const { mode = "insert" } = attributes;
+  if (verb !== "write" || mode !== "insert" || batchRows === undefined || main === undefined)
+    return undefined;
+  const { table, roles } = main;
+  const counted = main.entity.columns
+    .filter(({ key }) => key === "pk")
+    .map((it) => roles.get(it.name));
+  const hasCount =
+    main.entity.columns.some((it) => it.key !== "pk" && roles.get(it.name)?.isPrimary === false) ||
+    table.columns.some((it) => COUNTER.test(lastWord(it.name)));
+  const primary = table.columns.filter(({ isPrimary }) => isPrimary);
+  if (hasCount || counted.includes(undefined) || primary.every((it) => counted.includes(it)))
+    return undefined;
+  const stated = partitions.get(to)?.keys;
+  const hasOwnId = !primary.some((it) => counted.includes(it));
+  return hasOwnId && (stated === undefined || stated.includes("id")) ? "spread" : "onePartition";
+}

@@ -1,0 +1,66 @@
+import { expect, test } from "vitest";
+import { gradeChanged, gradeEdited } from "../../fixtures/design-sheet.ts";
+import { asksFor, fails, findingsIn } from "../../fixtures/findings.ts";
+
+const QUICK = { skipsIncidents: true };
+
+function gradeBooking(columns: string, attributes = "", answers = "") {
+  const dataModel = `rides(${columns}, rider_id, driver_id, status)\n${answers}`;
+  const book = `Phone->>Web: book\nWeb->>Main: write trips ${attributes}`;
+  const boxes = "| Phone | client |\n| Web | service |\n| Main | sql |";
+  return gradeChanged("uber", { dataModel, boxes, requests: { book } }, QUICK);
+}
+
+test.each([
+  ["id pk, request_key unique", "", []],
+  ["request_key pk", "", []],
+  ["id pk, request_key", "", ["ask-attribute"]],
+  ["id pk, client_device_id unique", "", ["ask-attribute"]],
+  ["id pk, request_key unique", "[key=fresh]", ["written-twice"]],
+])("the retry of a write to rides(%s) %s", (columns, attributes, rules) => {
+  const { checks } = gradeBooking(columns, attributes).design!;
+  const faults = checks.filter(({ id }) => id === "retry").flatMap((it) => it.faults);
+  expect(faults.map(({ rule }) => rule)).toEqual(rules);
+});
+
+test.each([
+  ["request_key pk", ""],
+  [
+    "ticket pk",
+    "rides.ticket holds the key (idempotencyKey).\nrides.ticket holds the trip's ID (tripID).",
+  ],
+])("the column `%s` is both a row's ID and its idempotency key", (column, answers) => {
+  const { dataModel } = gradeBooking(column, "", answers);
+  expect(dataModel.points).toBe(gradeBooking("id pk, request_key unique").dataModel.points);
+  expect(dataModel.remarks.map(({ rule }) => rule)).not.toContain("column-has-two-roles");
+});
+
+test.each([
+  ["302 Location", []],
+  ["301 Location, Cache-Control: no-store", []],
+  ["302 Location, Cache-Control: max-age=86400", [fails("stale-client")]],
+  ["Location", [asksFor("browser")]],
+])("the API's `%s` says how long a browser keeps the response", (response, findings) => {
+  const edits: [string, string][] = [
+    ["[ttl=0s] 302", "302"],
+    ["-> 302 Location", `-> ${response}`],
+  ];
+  const { design } = gradeEdited("url-shortener", { edits }, QUICK);
+  expect(findingsIn(design!, "request.redirect")).toMatchObject(findings);
+});
+
+test.each([
+  ["SSE Servers", false],
+  ["WebSocket gateway", false],
+  ["Classes", true],
+])("a call to %s must say that it stays open: %s", (box, isAsked) => {
+  const changes = {
+    boxes: `| Phone | client |\n| ${box} | service |`,
+    requests: { listen: `Phone->>${box}: subscribe` },
+  };
+  const { questions, checks } = gradeChanged("uber", changes, QUICK).design!;
+  expect(questions.some(({ rule }) => rule === "confirm-step")).toBe(isAsked);
+  expect(checks.find(({ id }) => id === "request.listen")!.faults[0]!.rule).toBe(
+    isAsked ? "steps-unconfirmed" : "device-never-told",
+  );
+});

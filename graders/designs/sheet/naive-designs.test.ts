@@ -1,0 +1,94 @@
+import { expect, test } from "vitest";
+import { type Changes, gradeChanged } from "../../fixtures/design-sheet.ts";
+import { asks, fails, findingsIn } from "../../fixtures/findings.ts";
+
+const judge = (slug: string, changes: Changes) =>
+  gradeChanged(slug, changes, { skipsIncidents: true }).design!;
+
+const URLS = "urls(code pk, long_url, user_id, expires_at";
+const redirectWith = (step: string) => `Visitor->>Load balancer: go [browser=0s]
+  Load balancer->>Web servers: go
+  Web servers->>Redis: read links
+  opt miss
+    Web servers->>URL store: read links
+    Web servers-)Redis: write links [ttl=1m]
+  end
+  Web servers-)${step}`;
+
+test.each([
+  ["clicks", "hotKey", fails("hot-key-writes", { box: "URL store" })],
+  ["click_count", "hotKey", fails("hot-key-writes", { box: "URL store" })],
+  ["title", "request.redirect", asks("ask-stand-in")],
+])("a write to a table with the column %s is judged at %s", (column, check, finding) => {
+  const requests = {
+    redirect: redirectWith("URL store: write links"),
+    stats:
+      "Owner->>Load balancer: go\nLoad balancer->>Web servers: go\nWeb servers->>URL store: read links",
+  };
+  const verdict = judge("url-shortener", { dataModel: `${URLS}, ${column})`, requests });
+  expect(findingsIn(verdict, check)).toMatchObject([finding]);
+});
+
+test.each([
+  ["id pk, code, clicked_at", "id", []],
+  ["click_id pk, code, clicked_at", "click_id", []],
+  ["id pk, code, clicked_at", "code", [fails("hot-key-inserts")]],
+  ["code pk, clicked_at pk", "code", [fails("hot-key-inserts")]],
+  ["id pk, code, count", "id", [fails("hot-key-writes")]],
+])("the hot key of clicks(%s), partitioned by %s", (columns, key, findings) => {
+  const verdict = judge("url-shortener", {
+    dataModel: `${URLS})\nclicks(${columns})`,
+    boxes: `| Clicks DB | kv | | 20 | 3 | ${key} |`,
+    requests: { redirect: redirectWith("Clicks DB: write clicks") },
+  });
+  expect(findingsIn(verdict, "hotKey")).toMatchObject(findings);
+  expect(verdict.missedGates).not.toContain("exact");
+});
+
+function judgeFeed(steps: string) {
+  const go = "Phone->>Web: go [spread=dns]\n";
+  return judge("twitter", {
+    boxes:
+      "| Phone | client |\n| Web | service |\n| Main | sql | | 10 | 3 | userID |\n| Memory | cache |\n| Words | search |",
+    requests: {
+      post: `${go}Web->>Main: write tweets\nWeb-)Words: write index`,
+      search: `${go}Web->>Words: read index`,
+      follow: `${go}Web->>Main: write follows`,
+      feed: `${go}Web->>Memory: read feeds\n${steps}`,
+    },
+    jobs: "",
+  });
+}
+const REBUILD = "Web->>Main: read tweets\nWeb->>Memory: write feeds [ttl=30s]";
+
+test("a feed that is cached on read overloads its database, also without `opt miss`", () => {
+  const steps = `Web->>Main: read follows\n${REBUILD}`;
+  const findings = findingsIn(judgeFeed(steps), "peak");
+  expect(findings).toMatchObject([fails("box-overloaded", { box: "Main" })]);
+  expect(findings).toEqual(findingsIn(judgeFeed(`opt miss\n${steps}\nend`), "peak"));
+});
+
+test("an incomplete rebuild lacks its own step, and not fan-out on write", () => {
+  expect(findingsIn(judgeFeed(`opt miss\n${REBUILD}\nend`), "request.feed")).toMatchObject([
+    { params: { step: "read follows" } },
+  ]);
+});
+
+test.each([
+  ["write clicks in batches every 10s", "loop every 10s"],
+  ["flush the clicks once a minute", "loop every 1m"],
+  ["write clicks in batches", "loop every 1s"],
+  ["write clicks per day", "Web servers-)Clicks DB: write clicks [] per day"],
+])("the proposal for “%s” begins with `%s`", (text, first) => {
+  const { questions } = judge("url-shortener", {
+    requests: { redirect: redirectWith(`Clicks DB: ${text}`) },
+  });
+  expect(questions[0]!.choices[0]!.edits[0]!.text.trim().split("\n")[0]).toBe(first);
+});
+
+test("batches in a comment are reported as not counted", () => {
+  const redirect = redirectWith("Clicks DB: write clicks [] in batches every 10s");
+  expect(judge("url-shortener", { requests: { redirect } }).remarks).toMatchObject([
+    { rule: "batch-inside-comment", params: { timer: "every 10s" } },
+  ]);
+});

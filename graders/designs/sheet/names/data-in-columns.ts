@@ -1,0 +1,48 @@
+import type { BoundModel } from "../../design/bound-model.ts";
+import { capacityOf, type DesignNote, type Hop, type Path, stepOf } from "../../design/design.ts";
+import { standInAnswer } from "../../design/stand-ins.ts";
+import type { Assignment } from "../../task/assignment.ts";
+import { isId, isTime } from "../tables/column-kinds.ts";
+import { dataFit, NAME_FIT } from "./name-fit.ts";
+
+/**
+ * Finds data that the author keeps in a column of another table, such as `urls.clicks`. Where a request needs that data
+ * and has no other use for the table, its step becomes a step on the data. Lists each reading.
+ */
+export function matchColumnData(
+  assignment: Assignment,
+  model: BoundModel,
+  paths: readonly Path[],
+): DesignNote[] {
+  const { data, requests } = assignment.task;
+  const drawn = new Set(paths.flatMap(({ hops }) => hops).map(({ name }) => name));
+  const undrawn = Object.keys(data).filter((id) => !drawn.has(id));
+  const remarks: DesignNote[] = [];
+  for (const path of paths) {
+    const { ways = [] } = requests[path.request ?? ""] ?? {};
+    const lacks = (step: string): boolean =>
+      ways.length > 0 &&
+      ways.every((way) => step in way) &&
+      standInAnswer(path, step) === undefined;
+    const isSpare = (hop: Hop): boolean =>
+      (hop.verb === "read" || capacityOf(hop.to).isDurable === true) &&
+      ways.every((way) => !(stepOf(hop) in way));
+    for (const hop of path.hops.filter(isSpare)) {
+      const [main] = model.placements.get(data[hop.name]?.entity ?? "") ?? [];
+      if (main === undefined) continue;
+      const values = main.table.columns.filter((it) => !isId(it) && !isTime(it));
+      for (const id of undrawn.filter((it) => lacks(`${hop.verb} ${it}`))) {
+        const column = values.find(({ name }) => dataFit(assignment, id, name) > NAME_FIT.none);
+        if (column === undefined) continue;
+        Object.assign(hop, { name: id, ownName: hop.ownName ?? hop.name });
+        const params = {
+          column: `${main.table.name}.${column.name}`,
+          holds: data[id]?.label ?? id,
+        };
+        remarks.push({ line: hop.line, rule: "step-read-as-column", params });
+        break;
+      }
+    }
+  }
+  return remarks;
+}
