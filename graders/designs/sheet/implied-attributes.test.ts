@@ -1,6 +1,7 @@
 import { expect, test } from "vitest";
-import { gradeChanged, gradeEdited } from "../../fixtures/design-sheet.ts";
+import { editedSheet, gradeChanged, gradeEdited } from "../../fixtures/design-sheet.ts";
 import { asksFor, fails, findingsIn } from "../../fixtures/findings.ts";
+import { judgeDesign } from "../review/verdict/judge-design.ts";
 
 const QUICK = { skipsIncidents: true };
 
@@ -64,3 +65,20 @@ test.each([
     isAsked ? "steps-unconfirmed" : "device-never-told",
   );
 });
+
+test.each([
+  ["302", "z", ["own-answer"]],
+  ["302", "", []],
+  ["307", "", []],
+  ["301 or 302", "", ["not-answered"]],
+])(
+  "the status %s in the API, with the answer “%s” to the task's question",
+  (status, letter, rules) => {
+    const { subject, sheet } = editedSheet("url-shortener", {
+      edits: [["-> 302", `-> ${status}`]],
+    });
+    const design = { ...sheet.design, questions: [{ line: 1, text: `status: ${letter}` }] };
+    const verdict = judgeDesign(subject, { ...sheet, design }, QUICK);
+    expect(findingsIn(verdict, "question.status").map(({ rule }) => rule)).toEqual(rules);
+  },
+);
