@@ -70,9 +70,9 @@ export function replayList({ lanes, stored, steps, end }: Replay, width: number)
 }
 
 /** The data's name, with its box if another box keeps the same data. */
-function titleOf({ box, data }: StoredValue, all: readonly StoredValue[]): string {
+function titleOf({ box, data, ownName = data }: StoredValue, all: readonly StoredValue[]): string {
   if (data === "") return box;
-  return all.filter((it) => it.data === data).length > 1 ? `${data} in ${box}` : data;
+  return all.filter((it) => it.data === data).length > 1 ? `${ownName} in ${box}` : ownName;
 }
 
 function rowLines(cells: readonly string[], widths: readonly number[]): string[] {

@@ -20,6 +20,8 @@ export interface StoredValue {
   readonly box: string;
   /** Empty for the messages of a queue, and for the calls that a box has had. */
   readonly data: string;
+  /** What the author calls the data, if the task has another name for it. */
+  readonly ownName?: string;
   readonly start: string;
 }
 

@@ -19,6 +19,8 @@ type PlainId = { [Each in RuleId]: ParamsOf<Each> extends undefined ? Each : nev
 type DiagnosticWithParams<Id extends RuleId> = {
   readonly rule: Id;
   readonly params: ParamsOf<Id>;
+  /** The parameters with the author's names for data, if those differ. Only the wording reads them. */
+  readonly ownParams?: unknown;
   /** A second diagnostic that qualifies this one, such as a doubt about how a line was read. */
   readonly note?: Diagnostic;
 };
@@ -29,7 +31,12 @@ type DiagnosticWithParams<Id extends RuleId> = {
  */
 type PlainDiagnostic<Id> = [Id] extends [never]
   ? never
-  : { readonly rule: Id; readonly params?: undefined; readonly note?: Diagnostic };
+  : {
+      readonly rule: Id;
+      readonly params?: undefined;
+      readonly ownParams?: unknown;
+      readonly note?: Diagnostic;
+    };
 
 /** What kata has found, as data: a rule and its parameters. Only the catalog puts it into words. */
 export type Diagnostic<R extends RuleId = RuleId> =
@@ -51,6 +58,11 @@ export function stringParams({ params }: Diagnostic): string[] {
 }
 
 /** Copies only the diagnostic's fields from a larger object, such as a finding or a question. */
-export function diagnosticOf({ rule, params, note }: Diagnostic): Diagnostic {
-  return { rule, params, ...(note && { note }) } as Diagnostic;
+export function diagnosticOf({ rule, params, ownParams, note }: Diagnostic): Diagnostic {
+  return {
+    rule,
+    params,
+    ...(ownParams !== undefined && { ownParams }),
+    ...(note && { note }),
+  } as Diagnostic;
 }

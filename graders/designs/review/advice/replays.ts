@@ -5,6 +5,7 @@ import { diagnosticOf } from "../../text/diagnostic.ts";
 import { calculateSheet } from "../verdict/calculate-sheet.ts";
 import type { DesignVerdict } from "../verdict/design-verdict.ts";
 import type { Subject } from "../verdict/subject.ts";
+import { ownNameOf, withOwnParams } from "../wording/in-own-words.ts";
 
 /** A replay, with the finding that it shows. */
 export interface FindingReplay extends Replay {
@@ -29,8 +30,13 @@ export function replaysOf(
     for (const fault of failures.slice(0, MAX_FINDINGS_PER_CHECK)) {
       const finding = { ...diagnosticOf(fault), line: fault.line };
       const replay = findReplay(blueprint, finding);
-      if (replay !== undefined) replays.push({ check: id, finding, ...replay });
+      if (replay === undefined) continue;
+      const stored = replay.stored.map((value) => {
+        const ownName = ownNameOf(blueprint, value.data, value) ?? value.data;
+        return ownName === value.data ? value : { ...value, ownName };
+      });
+      replays.push({ check: id, finding, ...replay, stored });
     }
   }
-  return replays;
+  return withOwnParams(blueprint, replays);
 }

@@ -7,6 +7,7 @@ import { leftToDo } from "./left-to-do.ts";
 import { type Loss, lossesOf } from "./losses.ts";
 import { listed, type ListedToDo } from "./to-do.ts";
 import { withstoodEvents } from "./withstood-events.ts";
+import { withOwnParams } from "../wording/in-own-words.ts";
 
 /** What a grade means for its author: what is left to do, or else where points were lost. */
 export interface Review {
@@ -23,7 +24,10 @@ export function reviewOf(subject: Subject, sheet: Worksheet, report: WorksheetRe
   const calculation = calculateSheet(subject, sheet);
   const findings = findingsOf(report.design, calculation, subject.format);
   return {
-    toDo: leftToDo(report, calculation.blueprint, findings).map(listed),
+    toDo: withOwnParams(
+      calculation.blueprint,
+      leftToDo(report, calculation.blueprint, findings).map(listed),
+    ),
     losses: lossesOf(report),
     withstood: withstoodEvents(report, calculation),
   };

@@ -7,6 +7,7 @@ import { isSameName, normalizeName } from "../../text/names.ts";
 import type { ComparedData, DataDifference, DataPlace, Pair } from "./comparison.ts";
 import type { JudgedDesign } from "./judged-design.ts";
 import { clearlyLower, mapPair } from "./pair.ts";
+import { ownNameOf } from "../wording/in-own-words.ts";
 
 /** Minimum ratio of two sizes worth showing. Smaller differences may be only headroom. */
 const CLEARLY_LARGER = 1.5;
@@ -40,13 +41,15 @@ function placesOf(blueprint: Blueprint, hops: readonly Hop[], data: string): Dat
     const { name, kind, shards, copies } = box;
     const isStore = !isLocal(hop) && kind !== "cdn";
     const { tables = [] } = storedIn(blueprint, name).find((it) => it.data === data) ?? {};
+    const otherData = [...blueprint.heldBy(box).keys()]
+      .filter((it) => isStore && it !== data && blueprint.data(it).isListed)
+      .toSorted();
     return {
       box: name,
       kind: isLocal(hop) ? "memory" : kind,
       bytes: isStore ? blueprint.heldBy(box).get(data) : undefined,
-      otherData: [...blueprint.heldBy(box).keys()]
-        .filter((it) => isStore && it !== data && blueprint.data(it).isListed)
-        .toSorted(),
+      otherData,
+      otherNames: otherData.map((it) => ownNameOf(blueprint, it, { box: name }) ?? it),
       size:
         isStore && shards !== undefined && copies !== undefined ? { shards, copies } : undefined,
       partitionKey: shards === 1 ? undefined : spreadOf(blueprint, box, data)?.key,

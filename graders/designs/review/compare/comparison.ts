@@ -36,6 +36,7 @@ export interface Gaps {
   readonly unreadable: readonly (Diagnostic & { readonly line: number })[];
   /** The IDs of the requests that lack steps, or have a line that is not confirmed. */
   readonly unfinished: readonly string[];
+  readonly unfinishedLabels: readonly string[];
   /** Whether the requests that a pass needs all work, so that all checks have run. */
   readonly hasCore: boolean;
   /** Whether every request works, so that all checks have run under the whole load. */
@@ -137,6 +138,8 @@ export interface DataPlace {
   readonly bytes: number | undefined;
   /** The task's other data in the same box. */
   readonly otherData: readonly string[];
+  /** What the design calls that other data. */
+  readonly otherNames: readonly string[];
   /** The size of the whole box, if the design states it. */
   readonly size: { readonly shards: number; readonly copies: number } | undefined;
   /** The partition key, under the task's name. Undefined for a box with one shard. */

@@ -38,6 +38,9 @@ export function judgedDesign(subject: Subject, sheet: Worksheet): JudgedDesign {
     verdict,
     gaps: {
       unreadable: verdict.problems,
+      unfinishedLabels: Object.entries(blueprint.task.requests).flatMap(([id, { label }]) =>
+        isFinished(id) ? [] : label,
+      ),
       unfinished: Object.keys(blueprint.task.requests).filter((id) => !isFinished(id)),
       hasCore: verdict.isComputed && checkUndrawn(blueprint).length === 0,
       isWhole: verdict.isComputed && blueprint.sketched.length === 0,

@@ -1,7 +1,7 @@
 import type { Blueprint } from "../../calculate/blueprint.ts";
 import { capacityOf, type Hop } from "../../design/design.ts";
 
-/* Rewrites messages to use the labels and data names on the whiteboard, which never shows the task's IDs. */
+/* Puts the user's names for data into messages. The whiteboard shows no IDs, so it also gets the labels of requests. */
 
 /** The parameters that can hold a request's ID, the ID of data, or a step such as `write trips`. */
 const REQUESTS = new Set(["request", "rival", "writer", "changer", "sender", "listener"]);
@@ -11,6 +11,8 @@ const STEPS = new Set(["step", "steps", "first", "next", "before"]);
 /** The line and box that a message is about, since the user may name the same data differently in each box. */
 interface Context {
   readonly isParam: boolean;
+  /** Whether IDs that the user has no name for stay, as on a worksheet. */
+  readonly keepsIds?: true;
   readonly line?: unknown;
   readonly box?: unknown;
 }
@@ -23,6 +25,12 @@ export function inOwnWords<T>(blueprint: Blueprint | undefined, value: T): T {
   return blueprint === undefined
     ? value
     : (reworded(blueprint, value, "", { isParam: false }) as T);
+}
+
+/** Gives each diagnostic in plain data its `ownParams`. Its `params` keep the task's names, on which code relies. */
+export function withOwnParams<T>(blueprint: Blueprint, value: T): T {
+  if (blueprint.hops.every(({ ownName }) => ownName === undefined)) return value;
+  return reworded(blueprint, value, "", { isParam: false, keepsIds: true }) as T;
 }
 
 /** What the user calls the task's data, in that line or box if it is there. Undefined if no step has the data. */
@@ -51,22 +59,35 @@ function reworded(blueprint: Blueprint, value: unknown, key: string, outer: Cont
   }
   const fields = value as Readonly<Record<string, unknown>>;
   const { line = outer.line, box = outer.box } = fields;
-  const context = { isParam: outer.isParam || key === "params", line, box };
+  const context = { ...outer, isParam: outer.isParam || key === "params", line, box };
   let result = fields;
   for (const [name, field] of Object.entries(fields)) {
+    if (name === "ownParams") continue;
     const own = reworded(blueprint, field, name, context);
-    if (!Object.is(own, field)) result = { ...result, [name]: own };
+    if (Object.is(own, field)) continue;
+    if (name !== "params" || context.isParam) result = { ...result, [name]: own };
+    else if (context.keepsIds) result = { ...result, ownParams: own };
+    else result = { ...result, params: own, ownParams: undefined };
   }
   return result;
 }
 
 function ownWord(blueprint: Blueprint, word: string, key: string, context: Context): string {
   const { requests, data } = blueprint.task;
-  if (REQUESTS.has(key)) return Object.hasOwn(requests, word) ? `“${requests[word]?.label}”` : word;
-  if (DATA.has(key)) return ownNameOf(blueprint, word, context) ?? word;
+  if (REQUESTS.has(key) && !context.keepsIds)
+    return Object.hasOwn(requests, word) ? `“${requests[word]?.label}”` : word;
+  const isUnwrittenTable =
+    key === "table" && !blueprint.design.keys.model.tables.some((it) => it.name === word);
+  if (DATA.has(key) || isUnwrittenTable) return ownNameOf(blueprint, word, context) ?? word;
   const [verb = "", name = ""] = word.split(" ");
-  if (!STEPS.has(key) || !isAccess(verb) || !Object.hasOwn(data, name)) return word;
-  return `${verb} ${ownNameOf(blueprint, name, context) ?? `“${data[name]?.label}”`}`;
+  if (!STEPS.has(key) || !isAccess(verb) || !Object.hasOwn(data, name))
+    // A clause from the task has the IDs of data in backticks.
+    return word.replace(
+      /(?<=`(?:read |write |delete )?)\w+(?=`)/g,
+      (id) => ownNameOf(blueprint, id, context) ?? id,
+    );
+  const unnamed = context.keepsIds ? name : `“${data[name]?.label}”`;
+  return `${verb} ${ownNameOf(blueprint, name, context) ?? unnamed}`;
 }
 
 function isAccess(verb: string): boolean {

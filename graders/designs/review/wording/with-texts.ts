@@ -13,6 +13,7 @@ export function withTexts(_key: string, value: unknown): unknown {
   const text = textOf(value, "terminal");
   return {
     ...value,
+    ownParams: undefined,
     text,
     hint: messageOf(value).hint,
     ...("choices" in value && { ask: text }),

@@ -3,8 +3,8 @@ import type { Face, Message } from "../../text/message.ts";
 import { CATALOG } from "./catalog.ts";
 
 /** The message of a diagnostic, for display only. Logic must use its `rule` and `params` instead. */
-export function messageOf({ rule, params }: Diagnostic): Message {
-  return (CATALOG[rule] as (params: unknown) => Message)(params);
+export function messageOf({ rule, params, ownParams = params }: Diagnostic): Message {
+  return (CATALOG[rule] as (params: unknown) => Message)(ownParams);
 }
 
 /** The text that says what happens and why it matters. It is the same in every front end. */

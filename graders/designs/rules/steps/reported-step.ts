@@ -16,3 +16,8 @@ export function reportedStep(hop: Hop): ReportedStep {
 export function stepPhrase({ step, isDelete }: ReportedStep): string {
   return stepText(asDrawn(step, isDelete));
 }
+
+/** What a crash leaves undone. A read has no effect of its own, so it stands for the rest of its request. */
+export function lostWorkPhrase(lost: ReportedStep): string {
+  return lost.step.startsWith("read ") ? "finish that request" : stepPhrase(lost);
+}

@@ -16,7 +16,7 @@ import { theRequest } from "../../text/phrases.ts";
 import { ask, type AtStep, placeOf, questionAt } from "../ask.ts";
 import { type Finding, gate } from "../check.ts";
 import { defineMessage } from "../rule.ts";
-import { reportedStep, stepPhrase } from "../steps/reported-step.ts";
+import { reportedStep, lostWorkPhrase } from "../steps/reported-step.ts";
 import { type LostStep, weakLinks } from "./unawaited-writes.ts";
 import { crashHeadline } from "../headline.ts";
 
@@ -24,7 +24,7 @@ export const DUAL_WRITE_MESSAGES = {
   "dual-write": defineMessage({
     skill: "queues",
     word: (p: LostStep & { box: string }): Message => ({
-      what: `If the server crashes right after ${theRequest(p.request)} has written to ${p.box}, nothing will ever ${stepPhrase(p)}.`,
+      what: `If the server crashes right after ${theRequest(p.request)} has written to ${p.box}, nothing will ever ${lostWorkPhrase(p)}.`,
       why: "These are two separate steps, and nothing makes sure that the second follows the first.",
       hint: "Have the database publish every stored change to a queue (a change stream, or an outbox). A worker then reads that queue and does the second step, even after a crash.",
       lesson: "outbox",

@@ -14,7 +14,7 @@ import { capitalized, theRequest } from "../../text/phrases.ts";
 import { ask } from "../ask.ts";
 import { type Finding, gate } from "../check.ts";
 import { defineMessage } from "../rule.ts";
-import { type ReportedStep, reportedStep, stepPhrase } from "../steps/reported-step.ts";
+import { type ReportedStep, reportedStep, lostWorkPhrase } from "../steps/reported-step.ts";
 import { replayedDelivery } from "./replayed-logs.ts";
 import { crashHeadline } from "../headline.ts";
 
@@ -24,7 +24,7 @@ export interface LostStep extends ReportedStep {
 }
 
 function afterCrash(lost: LostStep): string {
-  return `If a server crashes at that point, nothing will ever ${stepPhrase(lost)}.`;
+  return `If a server crashes at that point, nothing will ever ${lostWorkPhrase(lost)}.`;
 }
 
 export const UNAWAITED_WRITE_MESSAGES = {

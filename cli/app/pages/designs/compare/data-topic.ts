@@ -53,7 +53,7 @@ export function dataTopic({ id, label, places, differences }: ComparedData): Top
 
 /** Keys and sizes are named only where they differ. */
 function placeText(place: DataPlace, differences: readonly DataDifference[]): string {
-  const { box, kind, bytes, otherData, size, partitionKey, tables } = place;
+  const { box, kind, bytes, otherNames, size, partitionKey, tables } = place;
   if (kind === "memory") return `${box} keeps it in its own memory.`;
   const { name } = KINDS[kind];
   const store = box.toLowerCase() === name.toLowerCase() ? box : `${box} (${name})`;
@@ -62,7 +62,7 @@ function placeText(place: DataPlace, differences: readonly DataDifference[]): st
       ? `${store} holds it.`
       : `${store} holds ${formatQuantity(bytes, "bytes")} of it.`,
   ];
-  if (otherData.length > 0) sentences.push(`It also holds ${codeList(otherData)}.`);
+  if (otherNames.length > 0) sentences.push(`It also holds ${codeList(otherNames)}.`);
   if (differences.includes("size") && size) sentences.push(sizeText(size));
   if (differences.includes("partitionKey") && partitionKey !== undefined)
     sentences.push(`The partition key is \`${partitionKey}\`.`);

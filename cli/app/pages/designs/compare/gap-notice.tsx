@@ -1,11 +1,6 @@
 import type { ReactElement } from "react";
 import { Link } from "wouter";
-import {
-  codeList,
-  type Gaps,
-  listText,
-  statementOf,
-} from "../../../../../graders/designs/index.ts";
+import { type Gaps, listText, statementOf } from "../../../../../graders/designs/index.ts";
 
 import { Banner } from "../../../../ui/parts/banner.tsx";
 import { withCode } from "../../../whiteboard/findings/findings.tsx";
@@ -29,6 +24,7 @@ export function GapNotice(props: {
 
 function gapOf(gaps: Gaps): { text: string; step: string } | undefined {
   const { unreadable, unfinished, isWhole, hasCore, unsized } = gaps;
+  const requests = listText(gaps.unfinishedLabels.map((label) => `“${label}”`));
   const [problem] = unreadable;
   if (problem !== undefined)
     return {
@@ -37,12 +33,12 @@ function gapOf(gaps: Gaps): { text: string; step: string } | undefined {
     };
   if (hasCore && !isWhole)
     return {
-      text: `Your design leaves out ${codeList(unfinished)}, so its cost cannot be compared.`,
+      text: `Your design leaves out ${requests}, so its cost cannot be compared.`,
       step: "Continue drawing.",
     };
   if (unfinished.length > 0)
     return {
-      text: `You have not finished ${codeList(unfinished)}, so only your finished requests are compared, and their latencies may still change. The cost, and what your design survives, depend on all the requests.`,
+      text: `You have not finished ${requests}, so only your finished requests are compared, and their latencies may still change. The cost, and what your design survives, depend on all the requests.`,
       step: "Continue drawing.",
     };
   if (!isWhole)
