@@ -61,6 +61,12 @@ export const OPERATION_MESSAGES = {
       },
     ],
   }),
+  "api-answer-earns-nothing": defineMessage({
+    word: ({ role }: { role: string }): Message => ({
+      what: `You say that the ${role} is elsewhere, but only what your API shows earns points.`,
+    }),
+    examples: [{ role: "idempotency key" }],
+  }),
   "operation-may-lack": defineMessage({
     word: ({ needs }: { needs: readonly string[] }): Message => ({
       what: `An interviewer may also look for: ${needs.join(", ")}. This note costs no points.`,
@@ -73,6 +79,9 @@ export const OPERATION_MESSAGES = {
 const NAME_CREDIT = 0.2;
 /** The most that an operation earns while it prevents a pass. */
 const MAX_REFUSED_CREDIT = 0.5;
+
+/** The editions in which the answer "elsewhere" earns no points, since it changes nothing in the API. */
+const ONLY_WRITTEN_COUNTS = { sinceEdition: 4 };
 
 /** The IDs of the minor findings about a status, which are no safety problem. */
 const DETAILS = ["operation-wrong-status", "ask-operation-status"];
@@ -199,15 +208,21 @@ function verdictOf(
   edition: Edition,
 ): OperationVerdict {
   const { id, label, required, needs } = operation;
+  const isBelieved = !isInForce(ONLY_WRITTEN_COUNTS, edition);
+  const unshown = isElsewhere
+    ? [OPERATION]
+    : matches.filter((it) => it.isElsewhere).map(({ role }) => role.name);
   const diagnostics = findings.map(diagnosticOf);
+  for (const role of isBelieved || isOptional ? [] : unshown)
+    diagnostics.push({ rule: "api-answer-earns-nothing", params: { role } });
   const base = { id, label, required, lookedFor: lookedFor(operation) };
   if (written === undefined)
-    return { ...base, credit: Number(isElsewhere), lacking: [], diagnostics };
+    return { ...base, credit: Number(isElsewhere && isBelieved), lacking: [], diagnostics };
   const wanted = needs.filter((need) => isInForce(need, edition));
   const unmet = wanted.filter((need) => !isMet(written, need)).map(({ say }) => say);
   const missing = isOptional
     ? []
-    : matches.filter((it) => it.field === undefined && !it.isElsewhere);
+    : matches.filter((it) => it.field === undefined && !(it.isElsewhere && isBelieved));
   const share = (matches.length - missing.length) / matches.length;
   const forFields = matches.length === 0 ? 1 : NAME_CREDIT + (1 - NAME_CREDIT) * share;
   const forNeeds = 1 - (edition.thresholds.needsShare * unmet.length) / Math.max(1, wanted.length);
@@ -215,7 +230,7 @@ function verdictOf(
   const costsPoints = forNeeds < 1;
   return {
     ...base,
-    credit: findings.length === 0 ? credit : Math.min(credit, MAX_REFUSED_CREDIT),
+    credit: diagnostics.length === 0 ? credit : Math.min(credit, MAX_REFUSED_CREDIT),
     evidence: written.text,
     line: written.line,
     readings: matches.flatMap(({ role, field, isAssumed }) =>
