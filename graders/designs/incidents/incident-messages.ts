@@ -113,7 +113,7 @@ const CAUSES = {
   }),
   "reconnect-storm": (p: Loaded): Message => ({
     what: `The attempts to connect keep ${p.box} at ${percent(p.load)} of its capacity.`,
-    hint: "How many devices can connect each second, and over how long are their attempts spread?",
+    hint: "How many devices can connect each second, and over how long are their attempts spread? A policy with `backoff=30s` spreads them over 30 seconds, and `shed=250ms` refuses the excess.",
     lesson: "retryStorms",
   }),
   "devices-still-wait": (): Message => ({

@@ -49,6 +49,20 @@ const CHOICES = {
   },
 } satisfies Record<string, PolicyChoice>;
 
+/** When all devices reconnect at once, the first wait decides, so the word "backoff" must not hide a short wait. */
+const RECONNECT_CHOICES: typeof CHOICES = {
+  ...CHOICES,
+  backoff: {
+    values: BACKOFF,
+    meaning: "All clients retry within one second, and only then wait longer",
+  },
+  patient: {
+    ...CHOICES.patient,
+    meaning:
+      "Clients retry with exponential backoff and jitter, and wait up to 30 seconds at first",
+  },
+};
+
 const FOR_EVENT: Readonly<Record<IncidentEvent, readonly (keyof typeof CHOICES)[]>> = {
   spike: ["backoff", "none", "shed", "atOnce", "budget"],
   stall: ["backoff", "none", "shed", "atOnce", "budget", "breaker"],
@@ -85,7 +99,8 @@ export function choicesFor(topic: PolicyTopic, events: readonly IncidentEvent[])
   if (topic === "queues") return [...QUEUE_CHOICES];
   if (topic === "quota") return [...QUOTA_CHOICES];
   const names: readonly string[] = events.flatMap((event) => FOR_EVENT[event]);
-  return Object.entries(CHOICES).flatMap(([name, choice]) => (names.includes(name) ? choice : []));
+  const choices = events.includes("reconnect") ? RECONNECT_CHOICES : CHOICES;
+  return Object.entries(choices).flatMap(([name, choice]) => (names.includes(name) ? choice : []));
 }
 
 export function isSettled(topic: PolicyTopic, policy: Policy): boolean {
