@@ -49,6 +49,11 @@ test("a claim has numbers of its own, follows its line, and lapses when the text
   expect(changed.stdout).toContain("The ruling no longer holds");
 });
 
+test("a claim keeps its reason", async () => {
+  await grade("reason.md", SHEET, "--accept", `api.search=${LINE}: words=cats: a search`);
+  expect((await grade("reason.md", SHEET)).stdout).toContain("words=cats: a search");
+});
+
 test("claims do not change the exit code", async () => {
   const { computed, matched } = await json("c.md", SHEET);
   const threshold = String(Math.ceil(((computed.points + matched.points + 0.1) / 85) * 100));

@@ -1,4 +1,9 @@
-import type { ListedToDo, WorksheetReport } from "../../../graders/designs/index.ts";
+import {
+  diagnosticKey,
+  type ListedToDo,
+  type WorksheetReport,
+} from "../../../graders/designs/index.ts";
+import type { ReportLine } from "./report-line.ts";
 import type { ReportSection, SectionId } from "./report-sections.ts";
 import { toDoLine } from "./review-lines.ts";
 
@@ -10,6 +15,11 @@ const WRITTEN_PARTS: ReadonlySet<SectionId> = new Set([
   "claims",
   "remarks",
 ]);
+
+const ALL_DISPUTED: ReportLine = {
+  mark: "warning",
+  text: "You have disputed all that kata has found. Ask a coach or a friend to judge your claims.",
+};
 
 /**
  * The report on a sheet that does not pass yet, which points to one thing. It leaves out what that step
@@ -31,17 +41,60 @@ export function withNextStep(
         { id: "toDo", title: "Next step", lines: [{ mark: "warning", text: unread.text }] },
       ],
     };
-  const lines = toDo.map((item) => toDoLine(item, "terminal"));
+  const moved = new Set<ReportLine>();
+  const detailLines = details.flatMap((section) => section.lines);
+  const lines = withoutDisputed(report, toDo).map((item): ReportLine => {
+    const named = toDoLine(item, "terminal");
+    const full = detailLines.find(
+      (it) => !moved.has(it) && it.fault && diagnosticKey(it.fault) === diagnosticKey(item),
+    );
+    if (full === undefined || item.kind !== "settle") return named;
+    moved.add(full);
+    return { ...full, line: named.line, steps: [], title: item.label ?? "" };
+  });
+  if (lines.length === 0 && toDo.length > 0) lines.push(ALL_DISPUTED);
   const { rows, slots } = report.parsed;
   const isUntouched = rows.filled + slots.filled === 0;
   return {
-    details,
+    details: withoutFindings(details, moved),
     summary: [
       notChecked,
       { id: "toDo", title: "Next step", lines: lines.slice(0, 1) },
       { id: "later", title: "After that", lines: isUntouched ? [] : lines.slice(1) },
     ],
   };
+}
+
+/** Whether somebody has claimed that a check has misjudged the design. */
+export function isDisputed({ expectations }: WorksheetReport, check: string): boolean {
+  return expectations.some(
+    ({ id, ruling }) => ruling?.ruling === "accept" && (id === check || id === `design.${check}`),
+  );
+}
+
+function withoutDisputed(report: WorksheetReport, toDo: readonly ListedToDo[]): ListedToDo[] {
+  const { checks = [] } = report.design ?? {};
+  return toDo.filter((item) => {
+    const source = checks.find(({ faults }) =>
+      faults.some(({ rule, line }) => rule === item.rule && line === item.line),
+    );
+    return !isDisputed(report, item.check ?? source?.id ?? `request.${item.request}`);
+  });
+}
+
+/** Leaves out the findings that the list of steps has in full. A request keeps its numbered steps. */
+function withoutFindings(
+  sections: readonly ReportSection[],
+  moved: ReadonlySet<ReportLine>,
+): ReportSection[] {
+  const rest = (line: ReportLine): ReportLine | [] => {
+    if (!moved.has(line)) return line;
+    const { mark, subject, label, steps } = line;
+    return steps === undefined ? [] : { mark, subject, label, steps, text: "" };
+  };
+  return sections
+    .map((section) => ({ ...section, lines: section.lines.flatMap(rest) }))
+    .filter(({ lines }) => lines.length > 0);
 }
 
 function unreadLines({

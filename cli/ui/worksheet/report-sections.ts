@@ -190,7 +190,7 @@ function claimLines(report: WorksheetReport): ReportLine[] {
         subject: id,
         label,
         text: quoted(ruling.text ?? ""),
-        more,
+        more: ruling.reason === undefined ? more : `${more}: ${ruling.reason}`,
       },
     ];
   });

@@ -6,7 +6,7 @@ import {
   gradeWorksheet,
   reviewWorksheet,
 } from "../../../graders/worksheets/index.ts";
-import { countRepair, parseWorksheet } from "../../../graders/designs/index.ts";
+import { countRepair, parseWorksheet, type Ruling } from "../../../graders/designs/index.ts";
 import { SHORTENER } from "../../../graders/fixtures/round-sheets.ts";
 import { sizedShortener } from "../../../graders/fixtures/sized-shortener.ts";
 import { reportPage } from "./report-page.tsx";
@@ -18,9 +18,9 @@ const sized = (machines: number) => sizedShortener(machines).replace("| 6 TB", "
 const wordsOf = (page: string) =>
   /<main[^]*<\/main>/.exec(page)![0].replace(/<select.*?<\/select>|<[^>]*>/g, "");
 
-function facesOf(text: string, isFinishedRound = false) {
+function facesOf(text: string, isFinishedRound = false, rulings: Ruling[] = []) {
   const sheet = parseWorksheet(text);
-  const options = { hints: false, threshold: 60 };
+  const options = { hints: false, threshold: 60, rulings };
   const report = gradeWorksheet(SHORTENER, sheet, options);
   const extras = {
     review: reviewWorksheet(SHORTENER, sheet, report),
@@ -43,6 +43,24 @@ describe.for(["terminal", "page"] as const)("the %s", (face) => {
     );
     expect(text).not.toMatch(SCORE);
     expect(text).not.toContain("✓");
+  });
+
+  test("states a failure once", () => {
+    expect(facesOf(sized(2))[face].match(/Web is at 132%/g)).toHaveLength(1);
+  });
+
+  test("shows the reason for a dispute, and does not make that finding the next step", () => {
+    const claim = {
+      id: "design.peak",
+      ruling: "accept",
+      by: "Ada",
+      at: "2026-01-01",
+      reason: "It autoscales",
+    } as const;
+    const text = facesOf(sized(2), false, [claim])[face];
+    expect(text).toContain("It autoscales");
+    expect(text).toContain("Web is at 132%");
+    expect(text).toMatch(/Next step\W*You have disputed/);
   });
 
   test("has no score in the advice from a newer edition either", () => {

@@ -11,6 +11,7 @@ import { headline } from "./report-line.ts";
 import type { ReportSection } from "./report-sections.ts";
 import type { ScoreRow } from "./report-summary.ts";
 import { type ReportExtras, wholeReport } from "./whole-report.ts";
+import { isDisputed } from "./next-step.ts";
 
 type TextContext = Pick<CliContext, "columns" | "color">;
 
@@ -116,8 +117,9 @@ function verdictLines(
   const hasUnused = (id: string): boolean =>
     (id.startsWith("api.") && api.unused.length > 0) ||
     (id.startsWith("dataModel.") && dataModel.unused.length > 0);
-  const gate = design?.checks.find(({ faults }) =>
-    faults.some((it) => it.isGate && it.isQuestion !== true),
+  const gate = design?.checks.find(
+    ({ id, faults }) =>
+      !isDisputed(report, id) && faults.some((it) => it.isGate && it.isQuestion !== true),
   );
   const claim = report.expectations.find(
     ({ id, credit, ruling }) =>
@@ -137,7 +139,9 @@ function verdictLines(
       ? []
       : [
           wrap(
-            `${gate === undefined ? "If kata missed a line" : "If kata has misjudged your design"}, claim the points by adding:\n--accept ${claim}=<line>`,
+            gate === undefined
+              ? `If kata missed a line, claim the points by adding:\n--accept ${claim}=<line>`
+              : `If kata has misjudged your design, claim the points by adding:\n--accept "${claim}=<line>: <reason>"`,
             width,
           ),
         ]),

@@ -10,7 +10,7 @@ import type { ArgsOf } from "../args-of.ts";
 import type { WORKSHEET_GRADE } from "./usage.ts";
 
 /**
- * Builds rulings from `--accept id=line` and `--reject id`, each with the text of its line.
+ * Builds rulings from `--accept id=line` and `--reject id`, each with the text of its line. A reason may follow a colon.
  * @param report the grade without these rulings
  * @throws KataError `bad-option`
  */
@@ -37,7 +37,8 @@ export function rulingsFromOptions(
         why,
         command: "worksheet grade",
       });
-    const [id = "", named] = given.split("=");
+    const [target = "", reason = ""] = given.split(/:(.*)/s).map((it) => it.trim());
+    const [id = "", named] = target.split("=");
     const point = points.find((it) => it.id === id);
     if (point === undefined) {
       if (report.hints === null && /^(?:requirements|decisions|bottlenecks)\./.test(id))
@@ -62,6 +63,7 @@ export function rulingsFromOptions(
       ruling,
       by: reviewer,
       at,
+      ...(reason !== "" && { reason }),
       ...(text === undefined ? {} : { text, system: report.system }),
     };
   };

@@ -100,7 +100,7 @@ export const WORKSHEET_GRADE = {
     SET_OPTION,
     {
       flags: "--accept <id=line>",
-      help: "claim a point for a line, such as api.postTweet=102; saved next to the file",
+      help: 'claim a point for a line, as in "api.postTweet=102: your reason"; saved next to the file',
       parse: collect,
     },
     { flags: "--reject <id>", help: "withhold credit for a point", parse: collect },

@@ -13,6 +13,7 @@ const Rulings = z.array(
     ruling: z.enum(["accept", "reject"]),
     by: z.string(),
     at: z.string(),
+    reason: z.string().exactOptional(),
     text: z.string().exactOptional(),
     system: z.string().exactOptional(),
   }),

@@ -9,6 +9,7 @@ export interface Ruling {
   readonly ruling: "accept" | "reject";
   readonly by: string;
   readonly at: string;
+  readonly reason?: string;
   /** The line that it refers to. It applies only while the section has a line with this text. */
   readonly text?: string;
   /** The system that the ruling is for, since a group's file covers several. */
