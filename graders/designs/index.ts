@@ -244,7 +244,7 @@ export {
   type PathOutcome,
   whatIf,
 } from "./review/verdict/what-if.ts";
-export { inOwnWords, ownNameOf } from "./review/wording/in-own-words.ts";
+export { inOwnWords, ownNameOf } from "./review/verdict/in-own-words.ts";
 export { withTexts } from "./review/wording/with-texts.ts";
 export { adviceOf, messageOf, statementOf, textOf } from "./review/wording/word.ts";
 

@@ -88,6 +88,8 @@ function withoutFindings(
   moved: ReadonlySet<ReportLine>,
 ): ReportSection[] {
   const rest = (line: ReportLine): ReportLine | [] => {
+    // This finding only repeats the overload at the peak.
+    if (line.fault?.rule === "overloaded-with-all-zones") return [];
     if (!moved.has(line)) return line;
     const { mark, subject, label, steps } = line;
     return steps === undefined ? [] : { mark, subject, label, steps, text: "" };

@@ -55,6 +55,7 @@ describe.for(["terminal", "page"] as const)("the %s", (face) => {
       ruling: "accept",
       by: "Ada",
       at: "2026-01-01",
+      text: "sequenceDiagram",
       reason: "It autoscales",
     } as const;
     const text = facesOf(sized(2), false, [claim])[face];

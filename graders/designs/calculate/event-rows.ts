@@ -1,8 +1,7 @@
 import type { Hop } from "../design/design.ts";
-import { lastWord } from "../text/names.ts";
 import type { Blueprint } from "./blueprint.ts";
 
-const COUNTER = /^(?:n|num|cnt|count|counter|total|sum|value|hit|visit|view|click)$/;
+const COUNTER = /(?:^n|num|cnt|count|counter|total|sum|value|hit|visit|view|click)s?$/i;
 
 /**
  * Where the rows of one key go, if a write adds a row for each event instead of raising the task's counter. Its table
@@ -24,7 +23,7 @@ export function eventRowsOf(
     .map((it) => roles.get(it.name));
   const hasCount =
     main.entity.columns.some((it) => it.key !== "pk" && roles.get(it.name)?.isPrimary === false) ||
-    table.columns.some((it) => COUNTER.test(lastWord(it.name)));
+    table.columns.some((it) => COUNTER.test(it.name));
   const primary = table.columns.filter(({ isPrimary }) => isPrimary);
   if (hasCount || counted.includes(undefined) || primary.every((it) => counted.includes(it)))
     return undefined;

@@ -5,7 +5,7 @@ import { diagnosticOf } from "../../text/diagnostic.ts";
 import { calculateSheet } from "../verdict/calculate-sheet.ts";
 import type { DesignVerdict } from "../verdict/design-verdict.ts";
 import type { Subject } from "../verdict/subject.ts";
-import { ownNameOf, withOwnParams } from "../wording/in-own-words.ts";
+import { ownNameOf, withOwnParams } from "../verdict/in-own-words.ts";
 
 /** A replay, with the finding that it shows. */
 export interface FindingReplay extends Replay {

@@ -7,7 +7,7 @@ import { leftToDo } from "./left-to-do.ts";
 import { type Loss, lossesOf } from "./losses.ts";
 import { listed, type ListedToDo } from "./to-do.ts";
 import { withstoodEvents } from "./withstood-events.ts";
-import { withOwnParams } from "../wording/in-own-words.ts";
+import { withOwnParams } from "../verdict/in-own-words.ts";
 
 /** What a grade means for its author: what is left to do, or else where points were lost. */
 export interface Review {

@@ -107,7 +107,7 @@ test("once three failures prevent a pass, the questions wait", () => {
   const edits: [string, string][] = [
     ["[guard=state]", "[guard=check]"],
     ["call [key=row", "call [key=fresh"],
-    ["write trips [key=caller]", "write trips"],
+    ["write trips [key=caller]", "write trips [key=caller, column=fare]"],
   ];
   expect(review("uber", undefined, edits).open).toHaveLength(1);
   const full = review("uber", undefined, [...edits, ["silence: b", "silence: a"]]);

@@ -8,7 +8,7 @@ import type { AttributeName } from "../../task/attributes.ts";
 import type { DesignTask } from "../../task/design-parts.ts";
 import type { Diagnostic } from "../../text/diagnostic.ts";
 import { asSentence } from "../../text/phrases.ts";
-import { ownNameOf } from "../wording/in-own-words.ts";
+import { ownNameOf } from "../verdict/in-own-words.ts";
 
 /** Shorter than in a report, and without terms that a beginner may not know. */
 const PLAIN_QUESTIONS: Partial<Record<AttributeName, string>> = {

@@ -3,7 +3,7 @@ import type { Blueprint } from "../../calculate/blueprint.ts";
 import { familyOf, RULE_MESSAGES } from "../../rules/look-up.ts";
 import type { DesignTask } from "../../task/design-parts.ts";
 import type { ReportedFinding } from "../advice/findings.ts";
-import { inOwnWords } from "../wording/in-own-words.ts";
+import { inOwnWords } from "../verdict/in-own-words.ts";
 import { messageOf } from "../wording/word.ts";
 import type { BoardPlace } from "./place.ts";
 

@@ -7,7 +7,7 @@ import { leftToDo } from "../advice/left-to-do.ts";
 import type { ToDo, WrittenPart } from "../advice/to-do.ts";
 import type { WorksheetReport } from "../points/worksheet-report.ts";
 import type { DesignVerdict } from "../verdict/design-verdict.ts";
-import { inOwnWords } from "../wording/in-own-words.ts";
+import { inOwnWords } from "../verdict/in-own-words.ts";
 import { askOnBoard, howToDraw, lackText, withOwnColumns, withOwnRow } from "./ask-on-board.ts";
 import { type BoardPlace, placeOf } from "./place.ts";
 

@@ -5,7 +5,7 @@ import type { Diagnostic } from "../../text/diagnostic.ts";
 import { withoutPeriod } from "../../text/without-period.ts";
 import { withstoodChecks } from "../advice/withstood-events.ts";
 import type { DesignVerdict } from "../verdict/design-verdict.ts";
-import { inOwnWords } from "../wording/in-own-words.ts";
+import { inOwnWords } from "../verdict/in-own-words.ts";
 import { messageOf } from "../wording/word.ts";
 import type { Failure } from "./failures.ts";
 import { isTakenOnTrust } from "./fixed.ts";

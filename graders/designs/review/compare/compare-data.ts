@@ -7,7 +7,7 @@ import { isSameName, normalizeName } from "../../text/names.ts";
 import type { ComparedData, DataDifference, DataPlace, Pair } from "./comparison.ts";
 import type { JudgedDesign } from "./judged-design.ts";
 import { clearlyLower, mapPair } from "./pair.ts";
-import { ownNameOf } from "../wording/in-own-words.ts";
+import { ownNameOf } from "../verdict/in-own-words.ts";
 
 /** Minimum ratio of two sizes worth showing. Smaller differences may be only headroom. */
 const CLEARLY_LARGER = 1.5;

@@ -204,9 +204,7 @@ export function guessBatch(
   if (operation !== "write" && operation !== "send") return undefined;
   const [label = ""] = /\b(?:every|once an?) .*/i.exec(text) ?? [];
   if (periodIn(label.toLowerCase())) return guessLabel({ keyword: "loop", label });
-  return /(?<!not )\b(?:in batches|batched|buffered)\b|^batch\b/i.test(text)
-    ? "every 1s"
-    : undefined;
+  return /(?<!not )\b(?:in batches|batched|buffered)\b/i.test(text) ? "every 1s" : undefined;
 }
 
 /** An interval in prose. Only English spellings of "day" count, or "for each tag" would match the German "Tag". */

@@ -6,9 +6,9 @@ import { SAMPLE_DIAGNOSTICS } from "../../../fixtures/sample-diagnostics.ts";
 import type { Diagnostic } from "../../text/diagnostic.ts";
 import { findingsOf } from "../advice/findings.ts";
 import { agendaOf } from "../agenda/agenda.ts";
-import { calculateSheet } from "../verdict/calculate-sheet.ts";
+import { calculateSheet } from "./calculate-sheet.ts";
 import { inOwnWords } from "./in-own-words.ts";
-import { messageOf, statementOf } from "./word.ts";
+import { messageOf, statementOf } from "../wording/word.ts";
 
 function review(names: Record<string, string>, edited: Parameters<typeof editedSheet>[1]) {
   const { subject, sheet: ours } = editedSheet("uber", edited);
