@@ -20,7 +20,7 @@ export function showDesign(terminal: DemoTerminal): void {
   );
   terminal.showEdit([SAFE_STEP], RACING_STEPS);
   writeFileSync(file, withRace(answerSheet));
-  terminal.run(`worksheet grade ${SHEET}`, EXIT.failed, [TESTS_HEADING]);
+  terminal.run(`worksheet grade ${SHEET}`, EXIT.failed, ["Next step"]);
 
   terminal.say("6. The fix: one write that succeeds only while the seat is free.");
   terminal.showEdit(RACING_STEPS, [SAFE_STEP]);

@@ -86,7 +86,6 @@ test(
     await page.getByLabel(period).fill(seconds);
 
     await press("Open {}");
-    await answer(text.value("Choose {}"));
     await expectText(board.cards()).toMatch(/Nothing else broke.*You fixed.*did not check/);
     await text.picture(page);
     await press("{} has your score");
@@ -97,7 +96,7 @@ test(
     await page.locator(".walk-stages").waitFor();
 
     const sheet = text.value("saved everything in {}");
-    await expect.poll(() => readFileSync(join(cwd, sheet), "utf8")).toContain("browser=0s");
+    await expect.poll(() => readFileSync(join(cwd, sheet), "utf8")).toContain("loop every 10");
     const [writeBlank = [], grade = []] = kataCommands(text.code());
     expect((await runCli(awkwardFolder(), writeBlank)).stdout).toContain(sheet);
     expect((await runCli(cwd, grade)).stdout).toContain(`holds up: ${points}`);

@@ -6,8 +6,8 @@ import { Button } from "../../../ui/parts/button.tsx";
 const RETRIES: Readonly<Record<string, string>> = {
   "retries=0": "Clients do not retry",
   "retries=3": "Clients retry at once",
-  "retries=3, backoff=1s": "Clients wait longer before each retry",
-  "retries=3, backoff=30s": "Clients wait up to 30 seconds before a retry",
+  "retries=3, backoff=1s": "Clients retry within a second, then back off",
+  "retries=3, backoff=30s": "Clients spread retries over 30 seconds, then back off",
 };
 
 const EXTRAS = [
