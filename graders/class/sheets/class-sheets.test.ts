@@ -21,7 +21,9 @@ test("our answer has full points, some of them for ticks, and no note", () => {
   const { parts, ...rest } = grade(OURS);
   expect(rest).toMatchObject({ status: "passed", points: 100, notes: [], remarks: [] });
   expect(parts).toMatchObject({ design: 60, estimates: 20, api: 10, dataModel: 10 });
-  const unticked = grade(OURS.replaceAll("- [x]", "- [ ]")).parts;
+  const unticked = grade(
+    OURS.replaceAll("- [x]", "- [ ]").replace("-> 302", "-> 301 or 302"),
+  ).parts;
   expect(unticked.tickedAnswers).toBe(0);
   expect(parts.tickedAnswers).toBeGreaterThan(5);
 });

@@ -161,7 +161,11 @@ function checkNames(system: System): Problem[] {
       "entity",
       entities,
     ),
-    ...unknownNames(named("requests.*.operation"), "operation", operations),
+    ...unknownNames(
+      named("requests.*.operation", "questions.*.options.*.saidByStatus.#"),
+      "operation",
+      operations,
+    ),
     ...unknownNames(named(...REQUESTS), "request", requests),
     ...unknownNames(named(...DATA), "data", data),
     ...unknownNames(named(...STEPS), "step", steps),
