@@ -24,8 +24,8 @@ export interface Box {
   /** The stated number of a server's machines that hold the same data. */
   readonly replicas?: number;
   readonly shardKey: string;
-  /** The text of its row and the column of its partition key, for writing an answer there. */
-  readonly keyCell?: { readonly row: string; readonly column: number };
+  /** The text of its row around the cell of the partition key, for writing an answer there. */
+  readonly keyCell?: { readonly before: string; readonly after: string };
   /** The stated number of regions. The box has its whole size in each. */
   readonly regions?: number;
 }

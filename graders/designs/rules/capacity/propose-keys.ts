@@ -3,8 +3,7 @@ import { keyedData } from "../../calculate/shard-key.ts";
 import type { Choice } from "../../design/choice.ts";
 import type { Box } from "../../design/design.ts";
 import { isSameKey } from "../../design/is-same-key.ts";
-import { keyColumns } from "../../sheet/drawing/read-partitions.ts";
-import { setCell } from "../../sheet/edit/edit-lines.ts";
+import { keyColumns } from "../../sheet/tables/key-columns.ts";
 import type { Message } from "../../text/message.ts";
 import { listText } from "../../text/phrases.ts";
 import type { Finding } from "../check.ts";
@@ -70,9 +69,9 @@ function choiceOf(keys: readonly TableKey[], meaning: string): Choice {
   const clauses = (some: readonly TableKey[]): string =>
     some.map(({ table, key }) => `${table} by ${key}`).join(", ");
   const edits = [...new Set(keys.map(({ box }) => box))].map((box) => {
-    const { row = "", column = 0 } = box.keyCell ?? {};
+    const { before = "", after = "" } = box.keyCell ?? {};
     const cell = clauses(keys.filter((it) => it.box === box));
-    return { line: box.line, text: setCell(row, 1, column, cell) };
+    return { line: box.line, text: `${before} ${cell} ${after}` };
   });
   return { answer: clauses(keys), meaning, edits };
 }
