@@ -1,6 +1,7 @@
 import type { BoundModel } from "../../design/bound-model.ts";
 import { isSameKey } from "../../design/is-same-key.ts";
 import type { DesignTask } from "../../task/design-parts.ts";
+import { isRowId } from "./column-kinds.ts";
 
 /** The user's columns that correspond to the data's partition keys. */
 export function keyColumns(
