@@ -36,6 +36,7 @@ const SWEEPS = [
   "graders/designs/task/guarantee.test.ts",
   "graders/rounds/design/{events-agree,interviewer/search-questions,probes/why/why}.test.ts",
   "graders/study/debrief/debrief.test.ts",
+  "graders/worksheets/fourth-edition.test.ts",
 ];
 
 /** `npm run test:e2e` runs these, `SLOW_DOM` and `SLOW_ISOLATED`. `npm test` runs all other files. */

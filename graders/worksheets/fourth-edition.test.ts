@@ -1,0 +1,116 @@
+import { readdirSync, readFileSync } from "node:fs";
+import { join } from "node:path";
+import { describe, expect, test } from "vitest";
+import { loadSystem } from "../designs/authoring/open/load-system.ts";
+import { unsizedAnswer, withChanges, withSizes } from "../designs/authoring/verify/design-file.ts";
+import { adoptEdition } from "../designs/render/adopt-edition.ts";
+import { parseWorksheet } from "../designs/sheet/document/parse-worksheet.ts";
+import { editionNumbered } from "../designs/task/editions/editions.ts";
+import { findSystems } from "../designs/task/find-systems.ts";
+import { folderOf } from "../designs/task/read-definition-file.ts";
+import { createVariant } from "../designs/task/variant.ts";
+import { PACKAGE_ROOT } from "../files/package-root.ts";
+import { defaultSubject } from "../fixtures/default-subject.ts";
+import { RUNS_ALL_ROWS } from "../fixtures/matrix.ts";
+import { gradeOf, readRecord } from "../fixtures/released-grades.ts";
+import { gradeWorksheet } from "./grade-worksheet.ts";
+import { renderMarkdown } from "./render-markdown.ts";
+
+const OPTIONS = { hints: false, threshold: 60, edition: 4 };
+
+/** Grades one of the sheets that the third edition misjudged. Their labels are model-labelled. */
+function gradeSample(name: string, edition = 4) {
+  const file = join(PACKAGE_ROOT, `graders/fixtures/fourth-edition/${name}.md`);
+  const sheet = parseWorksheet(readFileSync(file, "utf8"));
+  return gradeWorksheet(loadSystem(PACKAGE_ROOT, sheet.front!.system), sheet, {
+    ...OPTIONS,
+    edition,
+  });
+}
+
+test.for([
+  ["claims-to-know-the-sender", "read-of-all-shards"],
+  ["crash-between-two-commits", "dual-write"],
+  ["due-time-without-index", "range-read-scans"],
+  ["every-bid-is-pushed", "too-many-pushes"],
+  ["hidden-tests-returned", "secret-returned"],
+  ["key-without-a-column", "attribute-without-column"],
+  ["lock-expires-during-the-ride", "claim-expires-early"],
+  ["no-time-window", "window-without-buckets"],
+  ["own-data-cached-for-an-hour", "stale-cache"],
+  ["second-write-races", "lost-update"],
+  ["seven-steps", "window-without-buckets"],
+  ["sweeper-runs-hourly", "job-too-seldom"],
+  ["tool-without-approval", "known-flaw"],
+  ["total-overwritten", "total-overwritten"],
+  ["unrelated-job-named", "acknowledged-too-early"],
+] as const)("%s fails by %s, and keeps its pass in the third edition", ([name, rule]) => {
+  const findings = gradeSample(name).design!.checks.flatMap(({ faults }) => faults);
+  const failures = findings.filter(({ isGate, isQuestion }) => isGate && isQuestion !== true);
+  expect(failures.map((it) => it.rule)).toContain(rule);
+  expect(gradeSample(name, 3).reached).toBe(true);
+});
+
+test("a search that is left out passes no check", () => {
+  const { checks, notChecked } = gradeSample("twitter-without-search").design!;
+  expect(checks.map(({ id }) => id)).not.toContain("request.search");
+  const leftOut = notChecked.filter(({ rule }) => rule === "request-not-checked");
+  expect(JSON.stringify(leftOut)).toMatch(/search/i);
+});
+
+test.for(["expiry-within-allowed-staleness", "sender-retries"])("%s passes", (name) => {
+  expect([3, 4].map((edition) => gradeSample(name, edition).reached)).toEqual([true, true]);
+});
+
+test("an upgrade keeps a ticked answer as text, and ignores it", () => {
+  const system = loadSystem(PACKAGE_ROOT, "online-judge");
+  const { text } = readRecord("0.6.0", system.slug).find((it) =>
+    it.name.includes("only-a-timeout"),
+  )!;
+  const upgraded = adoptEdition(text, editionNumbered(4), system);
+  expect(upgraded).toContain("- [x] a. A process of its own");
+  expect([text, upgraded].map((it) => gradeOf(system, it).passes)).toEqual([false, true]);
+});
+
+describe.each([...findSystems(PACKAGE_ROOT)])("%s", (slug, file) => {
+  const system = loadSystem(PACKAGE_ROOT, slug);
+  const subject = defaultSubject(system, system.design, 4);
+  const request = { audience: "answers", prefix: "decimal", hints: false, katas: [] } as const;
+  const sheet = parseWorksheet(renderMarkdown({ ...request, variant: createVariant(system) }));
+  const answer = unsizedAnswer(sheet, subject.task);
+  const designsIn = (folder: string) =>
+    readdirSync(join(folderOf(file), folder)).map((name) => ({
+      name,
+      text: readFileSync(join(folderOf(file), folder, name), "utf8"),
+    }));
+  const gradeFile = (text: string) =>
+    gradeWorksheet(system, withSizes(subject, withChanges(answer, text, subject.format)), OPTIONS);
+
+  test("our answer earns 100 without a tick, on kata's sizes", () => {
+    expect(subject.task.questions).toEqual({});
+    const unticked = { ...answer, design: { ...answer.design, questions: [] } };
+    expect(gradeWorksheet(system, unticked, OPTIONS).total.points).toBe(100);
+  });
+
+  test("our right designs pass", () => {
+    const failing = designsIn("right").filter(({ text }) => !gradeFile(text).reached);
+    expect(failing.map(({ name }) => name)).toEqual([]);
+  });
+
+  test("a wrong design fails, or names the follow-up that its author is asked", () => {
+    for (const { name, text } of designsIn("wrong-designs")) {
+      const [, check = ""] = /^fails: (.+)/m.exec(text) ?? [];
+      if (!RUNS_ALL_ROWS && !/^(?:question|cost)/.test(check)) continue;
+      const { reached, design } = gradeFile(text);
+      const isCaught =
+        !reached || design!.checks.some((it) => it.id === check && it.faults.length > 0);
+      const followUp = /^follow-up: (.+)/m.exec(text)?.[1];
+      const isAsked = design!.followUps?.some(({ id }) => id === followUp) === true;
+      expect({ name, isCaught, isAsked }).toEqual({
+        name,
+        isCaught: followUp === undefined,
+        isAsked: followUp !== undefined,
+      });
+    }
+  });
+});
