@@ -11,6 +11,7 @@ import { folderOf } from "../designs/task/read-definition-file.ts";
 import { createVariant } from "../designs/task/variant.ts";
 import { PACKAGE_ROOT } from "../files/package-root.ts";
 import { defaultSubject } from "../fixtures/default-subject.ts";
+import { gradeEdited } from "../fixtures/design-sheet.ts";
 import { RUNS_ALL_ROWS } from "../fixtures/matrix.ts";
 import { gradeOf, readRecord } from "../fixtures/released-grades.ts";
 import { gradeWorksheet } from "./grade-worksheet.ts";
@@ -60,6 +61,16 @@ test("a search that is left out passes no check", () => {
 
 test.for(["expiry-within-allowed-staleness", "sender-retries"])("%s passes", (name) => {
   expect([3, 4].map((edition) => gradeSample(name, edition).reached)).toEqual([true, true]);
+});
+
+test("segments that are stored before they are transcoded fail", () => {
+  const edits: [string, string][] = [
+    ["Object storage: write segments", "Transcoder: work transcode"],
+    ["Transcoder: work transcode", "Object storage: write segments"],
+  ];
+  expect(gradeEdited("netflix", { edits }, OPTIONS).design!.missedGates).toEqual([
+    "request.upload",
+  ]);
 });
 
 test("an upgrade keeps a ticked answer as text, and ignores it", () => {

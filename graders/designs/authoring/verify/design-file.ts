@@ -61,13 +61,6 @@ export function withChanges(sheet: DesignSheet, text: string, format: SheetForma
   };
 }
 
-/** Moves a sheet to the edition that an author's file states, as `edition: 4`. */
-export function inStatedEdition(sheet: DesignSheet, text: string): DesignSheet {
-  const [, edition] = /^edition: *(\d+)\s*$/m.exec(text) ?? [];
-  if (edition === undefined || sheet.front === undefined) return sheet;
-  return { ...sheet, front: { ...sheet.front, edition: Number(edition) } };
-}
-
 export function blueprintOf(subject: Subject, sheet: Worksheet): Blueprint {
   const { format } = subject;
   return new format.Blueprint(subject, format.read(subject, sheet));

@@ -7,7 +7,7 @@ import type { Problem } from "./problem.ts";
 /** The lines that verification reads in the files of each folder. */
 const KEYS_BY_FOLDER: Readonly<Record<string, readonly string[]>> = {
   right: [],
-  "wrong-designs": ["fails", "rule", "says", "edition"],
+  "wrong-designs": ["fails", "rule", "says"],
   wrong: ["slip", "loses", "says"],
 };
 const ALL_KEYS = Object.values(KEYS_BY_FOLDER).flat();
