@@ -52,6 +52,11 @@ test.for([
   expect(gradeSample(name, 3).reached).toBe(true);
 });
 
+test("a read between a write and its change stream makes no dual write", () => {
+  const { checks } = gradeSample("twitter-without-search").design!;
+  expect(checks.find(({ id }) => id === "crash")!.faults).toEqual([]);
+});
+
 test("a search that is left out passes no check", () => {
   const { checks, notChecked } = gradeSample("twitter-without-search").design!;
   expect(checks.map(({ id }) => id)).not.toContain("request.search");

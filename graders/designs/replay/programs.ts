@@ -77,7 +77,11 @@ export function programsOf(
         ({ head }) => from !== outboxOf && head.outboxOf === outboxOf && head.from === from,
       );
       const outbox = earlier.findLast((it) => stepOf(it) === "write outbox" && it.to === outboxOf);
-      return poller ?? open("consumer", hop, outbox ?? parent, true);
+      // A change stream starts with a server's first write, whatever that server asks of the store afterwards.
+      const change = earlier.find(
+        (it) => it.verb === "write" && it.to === outboxOf && it.parent === parent?.parent,
+      );
+      return poller ?? open("consumer", hop, outbox ?? change ?? parent, true);
     }
     if (hop.verb === "deliver") {
       const isKept = capacityOf(from).isDurable === true || from.kind === "external";
