@@ -5,8 +5,6 @@ import { bytesIn, type Size } from "./use.ts";
 
 /** Fewest machines that kata leaves a server: one in each zone. */
 const MIN_SERVERS = 3;
-/** Steps of the binary search for the spending cap. This finds a cap of a billion dollars to the dollar. */
-const SEARCH_STEPS = 30;
 
 /**
  * Applies the edition's budget for machines, if it has one. Where kata's sizes exceed the budget, the costliest
@@ -53,12 +51,12 @@ function cappedSizes(calculation: Calculation, excessDollars: number): Map<Box, 
   const capped = new Map<Box, Size>();
   if (excessDollars <= 0) return capped;
   const bills = [...costs.values()].map(({ machines }) => machines);
-  let [capDollars, tooHigh] = [0, Math.max(...bills)];
-  for (let step = 0; step < SEARCH_STEPS; step++) {
-    const middle = (capDollars + tooHigh) / 2;
-    const saved = bills.reduce((total, bill) => total + Math.max(0, bill - middle), 0);
-    if (saved >= excessDollars) capDollars = middle;
-    else tooHigh = middle;
+  // For each number of costliest boxes, try the cap at which those boxes alone save the excess.
+  let capDollars = 0;
+  let keptDollars = -excessDollars;
+  for (const [at, bill] of bills.toSorted((a, b) => b - a).entries()) {
+    keptDollars += bill;
+    capDollars = Math.max(capDollars, keptDollars / (at + 1));
   }
   for (const [box, { machines }] of costs) {
     if (machines <= capDollars) continue;

@@ -53,7 +53,6 @@ export function commitTogether(a: Hop, b: Hop, writes: readonly Hop[]): boolean 
   if (a.to !== b.to) return false;
   const [start, end] = [Math.min(a.line, b.line), Math.max(a.line, b.line)];
   const later = writes.filter(({ to, line }) => to === a.to && line > start && line <= end);
-  return later.every((hop) =>
-    later.some((it) => isOneMessage(it, hop) && it.attributes.commit === "together"),
-  );
+  const joining = later.filter(({ attributes }) => attributes.commit === "together");
+  return later.every((hop) => joining.some((it) => isOneMessage(it, hop)));
 }

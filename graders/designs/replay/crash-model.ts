@@ -1,7 +1,7 @@
 import type { Blueprint } from "../calculate/blueprint.ts";
+import { finishingPolicy } from "../calculate/required-steps.ts";
 import { isAfterFailure, isAlternative } from "../design/branches.ts";
 import { ancestorsOf, type Hop, rootOf, stepOf } from "../design/design.ts";
-import { finishingPolicy } from "../design/resends.ts";
 import type { Policy } from "../task/policy-attributes.ts";
 import type { Requirement } from "./requirements.ts";
 import { type Operation, type Program, programsOf } from "./programs.ts";

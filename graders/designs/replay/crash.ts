@@ -17,7 +17,7 @@ export function crash(
 ): Replay | undefined {
   const machine = crashMachine(crashModelOf(blueprint, requirement), mayHappen);
   const run = shortestFailure(machine);
-  if (typeof run === "string") return undefined;
+  if (run === undefined) return undefined;
 
   const skipped = preludeLength(requirement, run);
   const start = run[skipped - 1]?.state ?? machine.start;

@@ -142,7 +142,7 @@ function race(
     movesFrom,
     hasFailed: ({ writers }) => writers.length > 1,
   });
-  if (typeof run === "string") return undefined;
+  if (run === undefined) return undefined;
   const [{ write }] = pair;
   return {
     lanes: pair.map(({ route }, lane) => `${LETTERS[lane]}: ${route.request ?? "background job"}`),

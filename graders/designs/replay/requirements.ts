@@ -1,4 +1,5 @@
 import type { Blueprint, Route } from "../calculate/blueprint.ts";
+import { isKept, isReported, isRequired } from "../calculate/required-steps.ts";
 import { isAfterFailure, isAlternative, isCompensation } from "../design/branches.ts";
 import {
   ancestorsOf,
@@ -8,13 +9,10 @@ import {
   isDurableWrite,
   isLocal,
   isOneMessage,
-  precedesReply,
   rootOf,
   stepOf,
 } from "../design/design.ts";
-import { finishingPolicy, isCoveredByResend } from "../design/resends.ts";
 import type { Diagnostic } from "../text/diagnostic.ts";
-import { generalKindOf } from "../task/capacities.ts";
 
 /** A side effect that must happen once one of its triggers has happened. */
 export interface Requirement {
@@ -59,7 +57,9 @@ export function requiredEffects(blueprint: Blueprint, drawn: Route): Requirement
       requirements.some((it) => stepOf(it.effect) === stepOf(effect) && it.effect.to === effect.to);
     if (ways[0] !== effect || isCleanUp) continue;
     const commitments = commitmentsBefore(blueprint, route, effect);
-    const triggers = isReported(blueprint, route, effect, commitments[0]) ? [] : commitments;
+    const { retries } = { ...blueprint.design.policy?.values, ...rootOf(effect).attributes };
+    const isKeyed = commitments[0]?.attributes.key === "caller" && retries !== "0";
+    const triggers = isReported(blueprint, route, effect, isKeyed) ? [] : commitments;
     requirements.push({ ...requiredOnAccept(route, triggers, effect), ways });
   }
   return requirements;
@@ -124,24 +124,6 @@ function drawnStepOf(hop: Hop): string {
   return hop.isDelete === true ? `delete ${hop.name}` : stepOf(hop);
 }
 
-function isRequired(
-  blueprint: Blueprint,
-  { request = "", task, way, hops }: Route,
-  hop: Hop,
-): boolean {
-  const step = stepOf(hop);
-  if (task === undefined || task.mayLose?.includes(step) === true) return false;
-  const { loss, writtenBy } = blueprint.data(hop.name);
-  const isOwnData = loss !== "harmless" && (writtenBy.includes(request) || step in way);
-  const isWanted =
-    task.mustFollow.includes(step) || (hop.verb === "write" && isKept(hop) && isOwnData);
-  return isWanted && !isAfterFailure(hop, hops);
-}
-
-function isKept(hop: Hop): boolean {
-  return isDurableWrite(hop) || generalKindOf(hop.to.kind) === "search";
-}
-
 /** The earlier writes that leave a request half done. A file that no row refers to yet does not count. */
 function commitmentsBefore(blueprint: Blueprint, { hops }: Route, effect: Hop): Hop[] {
   const chain = ancestorsOf(effect);
@@ -168,23 +150,4 @@ function commitmentsBefore(blueprint: Blueprint, { hops }: Route, effect: Hop): 
     if (chain.includes(hop) || (matters && !isRelayedLater(hop))) commitments.push(hop);
   }
   return commitments;
-}
-
-/** Whether the caller sees this step fail and retries, so that the step is required only after a reply. */
-function isReported(
-  blueprint: Blueprint,
-  route: Route,
-  effect: Hop,
-  first: Hop | undefined,
-): boolean {
-  const isCritical = blueprint.data(effect.name).loss === "never";
-  const { retries } = { ...blueprint.design.policy?.values, ...rootOf(effect).attributes };
-  const isKeyed = first?.attributes.key === "caller" && isDurableWrite(effect) && retries !== "0";
-  if (isCoveredByResend(effect, finishingPolicy(blueprint, route, effect))) return true;
-  return (
-    precedesReply(effect) &&
-    !effect.isHandOff &&
-    (isCritical || isKeyed) &&
-    route.task?.mustFollow.includes(stepOf(effect)) !== true
-  );
 }

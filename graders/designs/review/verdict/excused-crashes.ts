@@ -30,10 +30,8 @@ function excusedCrash(blueprint: Blueprint, route: Route): Finding | undefined {
   const isExcused = ({ kind, program, isSettled }: InjectedFault): boolean =>
     kind === "crash" && program.kind === "call" && (isSettled || !isResent(program.head, policy));
   for (const requirement of requiredEffects(blueprint, route)) {
-    const {
-      effect,
-      triggers: [first],
-    } = requirement;
+    const { effect, triggers } = requirement;
+    const [first] = triggers;
     if (first === undefined || effect.from === effect.to) continue;
     const run = crash(blueprint, requirement, isExcused);
     const stop = run?.steps.find(
@@ -45,10 +43,8 @@ function excusedCrash(blueprint: Blueprint, route: Route): Finding | undefined {
     const open = hops.find((it) => it.line <= stop.line && hasOpenCommit(it, first, hops));
     if (open !== undefined) return ask(open, "commit");
     const params = { request, box: first.to.name, ...reportedStep(effect) };
-    return gate(
-      { rule: "dual-write", params },
-      hops.find(({ line }) => line === stop.line) ?? effect,
-    );
+    const crashed = hops.find(({ line }) => line === stop.line) ?? effect;
+    return gate({ rule: "dual-write", params }, crashed);
   }
   return undefined;
 }

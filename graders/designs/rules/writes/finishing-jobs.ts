@@ -121,22 +121,18 @@ function possiblePolls({ routes, edition }: Blueprint, route: Route, lost: strin
 /** Whether a step is the lost step, or hands work to a box from which drawn steps lead to the lost step. */
 function restarts(hop: Hop, lost: string, routes: readonly Route[]): boolean {
   if (stepOf(hop) === lost) return true;
-  return routes.some(({ hops, task }) =>
-    hops.some((step, at) => {
-      if (stepOf(step) !== lost) return false;
-      const isPolled =
-        task?.isInternal !== false &&
-        hops
-          .slice(0, at)
-          .some((it) => it.verb === "read" && it.to === hop.to && it.name === hop.name);
-      return (
-        isPolled ||
-        [step, ...ancestorsOf(step)].some(
-          ({ from, to }) => from === hop.to || (to === hop.to && hop.verb !== "write"),
-        )
-      );
-    }),
-  );
+  const isHandedWork = ({ from, to }: Hop): boolean =>
+    from === hop.to || (to === hop.to && hop.verb !== "write");
+  for (const { hops, task } of routes) {
+    let isPolled = false;
+    for (const step of hops) {
+      if (stepOf(step) === lost && (isPolled || [step, ...ancestorsOf(step)].some(isHandedWork)))
+        return true;
+      if (stepOf(step) === `read ${hop.name}` && step.to === hop.to)
+        isPolled = task?.isInternal !== false;
+    }
+  }
+  return false;
 }
 
 /** Whether a job looks for another status than the request's row has when the step is lost. */
