@@ -9,6 +9,11 @@ import { routeTo } from "./owners.ts";
 export type WeakGuard = "none" | "check" | "transaction";
 
 const WEAK_GUARDS: readonly WeakGuard[] = ["none", "check", "transaction"];
+const STRONG_GUARDS = ["state", "version", "unique", "lock", "atomic", "owner"];
+
+export function isGuarded({ attributes }: Hop): boolean {
+  return STRONG_GUARDS.includes(attributes.guard ?? "");
+}
 
 /**
  * The finding or question about a write that can race, or undefined if it is guarded. `rival` is the competing request,

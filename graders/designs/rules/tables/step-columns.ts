@@ -22,7 +22,7 @@ export function isDescriptive({ name }: WrittenColumn): boolean {
 }
 
 /** The table of a step. Undefined if the data model has none, or if the step may as well mean another table. */
-export function tableOf(blueprint: Blueprint, { name, ownName }: Hop): StepTable | undefined {
+export function stepTableOf(blueprint: Blueprint, { name, ownName }: Hop): StepTable | undefined {
   const { model } = blueprint.design.keys;
   const all = [...model.placements.values()].flat();
   const [main, ...copies] = model.placements.get(blueprint.data(name).entity ?? "") ?? [];

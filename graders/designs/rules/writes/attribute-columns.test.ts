@@ -1,13 +1,74 @@
 import { expect, test } from "vitest";
 import { type WriteCase, writeFindings } from "../../../fixtures/write-findings.ts";
+import { blockingFindings } from "../../../fixtures/blocking-findings.ts";
 import { gradeEdited } from "../../../fixtures/design-sheet.ts";
 
 const MISSING = ["attribute-without-column"];
 const CLAIM = "guard=state] only if the driver";
+const CLOSED = "leaderID, status, version, index (status, endsAt)";
+const NO_OFFSET: [string, string] = ["partition pk, offset", "partition pk"];
 const ADDS: [string, string] = ["mode=overwrite, guard=version", "mode=add, key=row"];
 
 test.for<WriteCase>([
-  ["no status", "uber", [["dob, status,", "dob,"]], MISSING],
+  [
+    "nothing to test",
+    "uber",
+    [["status, currentTripID fk, offerExpiresAt, cityCode, index (offerExpiresAt)", "cityCode"]],
+    MISSING,
+  ],
+  ["a current ride and an expiry", "uber", [["dob, status,", "dob,"]], []],
+  ["the database's own version", "uber", [[CLAIM, "guard=version, column=xmin]"]], []],
+  ["a birthday as the version", "uber", [[CLAIM, "guard=version, column=dob]"]], MISSING],
+  [
+    "an attempt as the version",
+    "job-scheduler",
+    [["runs [guard=state", "runs [guard=version"]],
+    [],
+  ],
+  [
+    "a table of offers",
+    "uber",
+    [
+      [CLAIM, "guard=unique]"],
+      ["- cabs(", "- assignments(driver_id pk, ride_id, created_at)\n- cabs("],
+    ],
+    [],
+  ],
+  [
+    "a unique key in the same transaction",
+    "uber",
+    [
+      ["[guard=state] + write trips", "[guard=unique] + write trips"],
+      ["driverID index", "driverID unique"],
+    ],
+    [],
+  ],
+  ["a winner says closed", "online-auction", [[CLOSED, "winner_id"]], []],
+  ["a leader does not say closed", "online-auction", [[CLOSED, "leaderID"]], MISSING],
+  [
+    "a TTL replaces no status",
+    "online-auction",
+    [
+      [CLOSED, "leaderID"],
+      ["state] closed", "state, ttl=30d]"],
+    ],
+    MISSING,
+  ],
+  [
+    "an amount as the status",
+    "uber",
+    [
+      ["unique, status, amount", "unique, amount"],
+      ["row, state=pending", "row, state=pending, column=amount"],
+    ],
+    ["attribute-without-column, no run"],
+  ],
+  [
+    "an own table keeps the offset",
+    "top-k",
+    [NO_OFFSET, ["mode=add]", "mode=add] + write progress []"]],
+    [],
+  ],
   ["a flag as the status", "uber", [["dob, status,", "dob, is_available,"]], []],
   ["a column that kata does not know", "uber", [["dob, status,", "dob, zustand,"]], []],
   [
@@ -60,7 +121,7 @@ test.for<WriteCase>([
     ],
     [],
   ],
-  ["no offset", "top-k", [["partition pk, offset", "partition pk"]], MISSING],
+  ["no offset", "top-k", [NO_OFFSET], MISSING],
   ["a sum forgets its IDs", "online-judge", [ADDS], MISSING],
   [
     "a sum keeps its IDs",
@@ -70,6 +131,18 @@ test.for<WriteCase>([
   ],
 ])("%s", ([, slug, edits, expected]) => {
   expect(writeFindings(slug, edits)).toEqual(expected);
+});
+
+test.for([
+  ["Flink", false],
+  ["worker", true],
+] as const)("offsets without a table, in a %s", ([kind, isMissing]) => {
+  const findings = blockingFindings("top-k", {
+    boxes: `| Counter | ${kind} | | | | |`,
+    dataModel: "counts(span pk, startsAt pk, videoID pk, views)",
+    isUnsized: true,
+  });
+  expect(findings.includes("attribute-without-column")).toBe(isMissing);
 });
 
 test("the third edition does not require it", () => {

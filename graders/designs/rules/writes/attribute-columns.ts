@@ -10,7 +10,8 @@ import { purposeOf } from "../../text/field-purpose.ts";
 import { nameWords } from "../../text/names.ts";
 import { countsIn, distinct, type Finding, gate, since } from "../check.ts";
 import { isDatabase } from "../tables/keyed-reads.ts";
-import { isDescriptive, type StepTable, tableOf } from "../tables/step-columns.ts";
+import { rivalQuestion } from "../tables/rival-keys.ts";
+import { isDescriptive, type StepTable, stepTableOf } from "../tables/step-columns.ts";
 import { type ColumnAttribute, needsColumn } from "./column-messages.ts";
 
 type Name = "guard" | "key" | "state";
@@ -23,14 +24,14 @@ interface Support {
   readonly possible: readonly WrittenColumn[];
   /** Further columns, which count only if the step names them. */
   readonly nameable?: readonly WrittenColumn[];
-  /** The task's name for the expected column. */
-  readonly wanted?: string;
 }
 
 const STATUS =
-  /^(?:status|state|stage|phase|verdict|outcome|result|is|done|pending|ready|paid|available|busy|closed|completed|finished|processed|published|sent|delivered)$/;
+  /^(?:status|state|stage|phase|verdict|outcome|result|winner|is|done|pending|ready|paid|available|busy|closed|completed|finished|processed|published|sent|delivered)$/;
 const VERSION =
-  /^(?:version|ver|rev|revision|etag|seq|sequence|token|epoch|generation|hash|updated|modified)$/;
+  /^(?:version|ver|rev|revision|etag|seq|sequence|token|fence|attempt|epoch|generation|hash|updated|modified)$/;
+/** The versions that a database keeps for every row, and that no table declares. */
+const BUILT_IN_VERSION = /^(?:xmin|ora_rowscn|_?etag|cas)$/i;
 const OFFSET = /^(?:offset|checkpoint|position|lsn|seq|sequence|watermark|cursor|batch)$/;
 
 /** Finds the steps whose guard, key or state has no column in their table. */
@@ -65,37 +66,44 @@ function isKeptInRow(
   hop: Hop,
   attribute: ColumnAttribute,
 ): boolean {
-  const { mode, ttl, guard } = hop.attributes;
+  const { mode, ttl, guard, column = "" } = hop.attributes;
+  const { once, loss } = blueprint.data(hop.name);
   if (isLocal(hop) || hop.isDelete === true || hop.name === "outbox") return false;
   if (attribute === "state=pending")
     return (
       isDatabase(hop) &&
       !blueprint.hops.some((it) => it.isDelete === true && it.name === hop.name && it.to === hop.to)
     );
-  if (hop.verb !== "write") return false;
-  const writes = hops.filter(({ verb }) => verb === "write");
-  const mayHoldKey = (it: Hop): boolean =>
-    it !== hop && (commitTogether(it, hop, writes) || (isRecordOfKeys(it) && it.line < hop.line));
+  if (hop.verb !== "write" || BUILT_IN_VERSION.test(column)) return false;
   if (attribute.startsWith("key") && hasFact(hop.from, "checkpoints")) return false;
-  if (attribute === "key=row")
-    return (
-      mode === "add" &&
-      guard !== "version" &&
-      blueprint.data(hop.name).once !== undefined &&
-      !writes.some(mayHoldKey)
-    );
-  if (attribute === "key=offset") return isDatabase(hop) && mode !== "overwrite";
-  if (attribute === "guard=state" && (mode === "insert" || ttl !== undefined)) return false;
+  const writes = hops.filter(({ verb }) => verb === "write");
+  const others = writes.filter(({ name }) => name !== hop.name);
+  const isInCommit = (it: Hop): boolean => commitTogether(it, hop, writes);
+  if (attribute === "key=row") {
+    const isSum = mode === "add" && guard !== "version" && once !== undefined;
+    const mayHoldKey = (it: Hop): boolean =>
+      it !== hop && (isInCommit(it) || (isRecordOfKeys(it) && it.line < hop.line));
+    return isSum && !writes.some(mayHoldKey);
+  }
+  if (attribute === "key=offset") {
+    const mayHoldOffset = (it: Hop): boolean =>
+      (hasWord(it, OFFSET) || isInCommit(it)) && stepTableOf(blueprint, it) === undefined;
+    return isDatabase(hop) && mode !== "overwrite" && !others.some(mayHoldOffset);
+  }
+  const refusesRival = ({ name }: Hop): boolean =>
+    name !== "outbox" && !rivalQuestion(blueprint, blueprint.data(name).entity ?? name);
+  if (attribute === "guard=unique" && others.filter(refusesRival).some(isInCommit)) return false;
+  const isLockRow = loss === "harmless" && (mode === "insert" || ttl !== undefined);
+  if (attribute === "guard=state" && isLockRow) return false;
   return isDatabase(hop) || namedColumn(hop, attribute) !== undefined;
 }
 
 /** The value of `column`, if it is meant for this attribute. A client's key comes first, and then the guard. */
-function namedColumn(
-  { attributes: { key, guard, column } }: Hop,
-  attribute: ColumnAttribute,
-): string | undefined {
+function namedColumn({ attributes }: Hop, attribute: ColumnAttribute): string | undefined {
+  const { key, guard, mode, column } = attributes;
   if (key === "caller") return undefined;
-  const meant = [`guard=${guard}`, `key=${key}`].find(needsColumn) ?? attribute;
+  const stated = mode === "add" ? [`guard=${guard}`, `key=${key}`] : [`guard=${guard}`];
+  const meant = stated.find(needsColumn) ?? attribute;
   return meant === attribute ? column : undefined;
 }
 
@@ -105,16 +113,14 @@ function readingAt(
   hop: Hop,
   attribute: ColumnAttribute,
 ): Diagnostic | undefined {
-  const own = tableOf(blueprint, hop);
+  const own = stepTableOf(blueprint, hop);
   const params = { attribute, data: hop.name };
-  if (own === undefined) return { rule: "attribute-column-not-checked", params };
-  const {
-    fitting,
-    possible,
-    nameable = [],
-    wanted,
-  } = supportFor(blueprint, route, hop, attribute, own);
+  const notChecked: Diagnostic = { rule: "attribute-column-not-checked", params };
+  if (own === undefined) return notChecked;
+  const compares = route.task?.compares?.[hop.name] ?? [];
+  const { fitting, possible, nameable = [] } = supportFor(blueprint, compares, attribute, own);
   const named = namedColumn(hop, attribute);
+  const wanted = attribute === "guard=state" ? compares[0] : undefined;
   const missing: Diagnostic = {
     rule: "attribute-without-column",
     params: { ...params, table: own.table.name, named, wanted },
@@ -123,20 +129,18 @@ function readingAt(
     const columns = [...fitting, ...possible, ...nameable];
     const column = columnNamed({ ...own.table, columns }, named);
     if (column === undefined) return missing;
-    return fitting.includes(column) ? undefined : { rule: "attribute-column-not-checked", params };
+    return fitting.includes(column) ? undefined : notChecked;
   }
   const [column, ...others] = fitting;
   if (column !== undefined && others.length === 0)
     return { rule: "attribute-column-assumed", params: { ...params, column: column.name } };
-  return fitting.length + possible.length === 0
-    ? missing
-    : { rule: "attribute-column-not-checked", params };
+  return fitting.length + possible.length === 0 ? missing : notChecked;
 }
 
+/** @param compares the task's names for the columns that a condition may test, the expected column first */
 function supportFor(
   blueprint: Blueprint,
-  route: Route,
-  hop: Hop,
+  compares: readonly string[],
   attribute: ColumnAttribute,
   own: StepTable,
 ): Support {
@@ -146,64 +150,59 @@ function supportFor(
   const statuses = values.filter(
     (it) => hasWord(it, STATUS) || it === (roles.get("status") ?? roles.get("state")),
   );
-  const [wanted, ...substitutes] = route.task?.compares?.[hop.name] ?? [];
-  // A table that only holds locks or claims has other columns than the task's.
-  const isStandingRow = wanted !== undefined && table.columns.some(isDescriptive);
-  const compared = values.filter((it) => it === roles.get(wanted ?? ""));
+  const versions = table.columns.filter(
+    (it) => hasWord(it, VERSION) || it === roles.get("version"),
+  );
+  const [wanted] = roles.size === 0 ? [] : compares;
+  const compared = compares.flatMap((role) => roles.get(role) ?? []);
+  const times = values.filter(isTime);
+  const nameable =
+    wanted === undefined ? values : [compared, statuses, versions, times, unknown].flat();
   switch (attribute) {
     case "state=pending":
-      return { fitting: statuses, possible: own.unknown, nameable: values };
+      // A time or a reference can stay empty until the row is done.
+      return {
+        fitting: statuses,
+        possible: own.unknown,
+        nameable: [...times, ...values.filter(isId)],
+      };
     case "guard=state": {
-      if (wanted === undefined || roles.size === 0)
+      if (wanted === undefined)
         return { fitting: statuses, possible: table.columns.filter((it) => !isDescriptive(it)) };
-      const fitting = STATUS.test(wanted) ? statuses : compared;
-      if (fitting.length > 0) return { fitting, possible: values };
-      const nameable = substitutes.flatMap((role) => roles.get(role) ?? []);
-      const isEnough = nameable.length === 1 || !isStandingRow;
-      return { fitting: isEnough ? nameable : [], possible: unknown, nameable, wanted };
+      const fitting = STATUS.test(wanted) && statuses.length > 0 ? statuses : compared;
+      return { fitting, possible: unknown, nameable: fitting.length > 0 ? nameable : versions };
     }
     case "guard=version": {
-      const fitting = table.columns.filter(
-        (it) => hasWord(it, VERSION) || it === roles.get("version"),
-      );
       // A number that only moves one way, such as the highest bid, serves as a version.
       const numbers = [...unknown, ...compared].filter(
         (it) => !isId(it) && !isTime(it) && !statuses.includes(it),
       );
-      return { fitting, possible: roles.size === 0 ? values : numbers, nameable: values };
+      return { fitting: versions, possible: roles.size === 0 ? values : numbers, nameable };
     }
     case "guard=unique": {
       const unique = table.columns.filter(({ isUnique }) => isUnique);
-      // The keys that identify a row refuse no update of that row.
-      const fitting = isStandingRow ? unique.filter((it) => values.includes(it)) : unique;
+      // A row with a name or a title exists before it is claimed, and its own keys refuse no update.
+      const isUpdate =
+        wanted !== undefined && table.columns.some((it) => isDescriptive(it) && !isTime(it));
+      const fitting = isUpdate ? unique.filter((it) => values.includes(it)) : unique;
       return { fitting, possible: unique.length === 0 ? table.columns : [] };
     }
     case "key=row":
     case "key=offset":
-      return keySupport(blueprint, route, attribute, own);
+      return keySupport(blueprint, attribute, own);
   }
 }
 
 /** The columns that can remember what has been counted, in the step's table or in a table beside it. */
-function keySupport(
-  blueprint: Blueprint,
-  { hops }: Route,
-  attribute: ColumnAttribute,
-  { table, unknown }: StepTable,
-): Support {
-  const { tables, placements } = blueprint.design.keys.model;
+function keySupport({ design }: Blueprint, attribute: ColumnAttribute, own: StepTable): Support {
+  const { tables, placements } = design.keys.model;
   const bound = [...placements.values()].flat().map((it) => it.table);
-  const ownTables = tables.filter((it) => !bound.includes(it));
-  const possible = [...unknown, ...ownTables.flatMap(({ columns }) => columns)].filter(
-    (it) => !isTime(it),
-  );
-  if (attribute === "key=row")
-    return { fitting: table.columns.filter(({ name }) => purposeOf(name) === "key"), possible };
-  const fitting = tables.flatMap(({ columns }) => columns).filter((it) => hasWord(it, OFFSET));
-  const hasUnknownWrite = hops.some(
-    (it) => it.verb === "write" && hasWord(it, OFFSET) && tableOf(blueprint, it) === undefined,
-  );
-  return { fitting, possible: hasUnknownWrite ? table.columns : possible };
+  const beside = tables.filter((it) => !bound.includes(it)).flatMap(({ columns }) => columns);
+  const fitting =
+    attribute === "key=row"
+      ? own.table.columns.filter(({ name }) => purposeOf(name) === "key")
+      : tables.flatMap(({ columns }) => columns).filter((it) => hasWord(it, OFFSET));
+  return { fitting, possible: [...own.unknown, ...beside].filter((it) => !isTime(it)) };
 }
 
 function hasWord({ name }: { readonly name: string }, pattern: RegExp): boolean {

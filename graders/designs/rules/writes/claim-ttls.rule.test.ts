@@ -13,6 +13,11 @@ const PING = "  opt [] on a trip";
 
 test.for<[string, [string, string][], boolean]>([
   ["nothing else", [NEVER_BUSY], true],
+  [
+    "a unique key that no table has",
+    [NEVER_BUSY, ["ttl=30s", "ttl=30s, driverID=elsewhere"]],
+    true,
+  ],
   ["a stored status", [], false],
   ["a unique driver in the trips", [NEVER_BUSY, ["driverID index", "driverID unique"]], false],
   [

@@ -4,7 +4,7 @@ import { isLookupGuarded, isRecordOfKeys } from "../../design/retry-keys.ts";
 import { purposeOf } from "../../text/field-purpose.ts";
 import { type Finding, gate } from "../check.ts";
 import { isDatabase } from "../tables/keyed-reads.ts";
-import { tableOf } from "../tables/step-columns.ts";
+import { stepTableOf } from "../tables/step-columns.ts";
 import type { Cause } from "./retry-messages.ts";
 
 /** Checks a write that leaves its idempotency key to a separate table, which must be written, awaited and keyed. */
@@ -24,12 +24,8 @@ export function brokenKeyRecord(
   if (key === "row" && earlier.every((it) => isOneMessage(it, effect))) causes.push("no-record");
   const [cause] = causes;
   if (cause === undefined || causes.includes(undefined)) return [];
-  return [
-    gate(
-      { rule: "written-twice", params: { request, data: effect.name, cause } },
-      records[0] ?? effect,
-    ),
-  ];
+  const params = { request, data: effect.name, cause };
+  return [gate({ rule: "written-twice", params }, records[0] ?? effect)];
 }
 
 /** Whether a new row's only key is a generated ID, which no message or earlier call of the client can have brought. */
@@ -37,7 +33,7 @@ function needsRecordedId(blueprint: Blueprint, write: Hop, hops: readonly Hop[])
   const { id = "natural" } = write.attributes;
   if (id === "natural" || consumerOf(write) !== undefined || rootOf(write) !== hops[0])
     return false;
-  const { table } = tableOf(blueprint, write) ?? {};
+  const { table } = stepTableOf(blueprint, write) ?? {};
   return (
     table !== undefined && table.columns.every(({ isUnique, isPrimary }) => isPrimary || !isUnique)
   );
@@ -51,7 +47,8 @@ function faultOf(blueprint: Blueprint, record: Hop, effect: Hop): Cause | undefi
   if (isUnawaited && !isOneMessage(record, effect)) return "unawaited-key";
   if (key !== "caller") return undefined;
   if (column === "none") return "no-column";
-  const own = isRecordOfKeys(record) && isDatabase(record) ? tableOf(blueprint, record) : undefined;
+  const own =
+    isRecordOfKeys(record) && isDatabase(record) ? stepTableOf(blueprint, record) : undefined;
   const unique = own?.table.columns.filter(({ isUnique }) => isUnique) ?? [];
   if (own === undefined || unique.length === 0) return undefined;
   const others = [...own.roles].flatMap(([role, it]) => (purposeOf(role) === "key" ? [] : it));

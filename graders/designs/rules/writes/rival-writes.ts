@@ -1,6 +1,7 @@
 import type { Blueprint, Request, Route } from "../../calculate/blueprint.ts";
 import { isExpiry } from "../../design/branches.ts";
 import { consumerOf, type Hop, isLocal, isOneMessage, stepOf } from "../../design/design.ts";
+import { isGuarded } from "../steps/guards.ts";
 import { hasShape } from "../steps/shapes.ts";
 
 /** A write that can race with another request on the same row, other than a request's first contested write. */
@@ -13,7 +14,6 @@ export interface RivalWrite {
   readonly race?: NonNullable<Request["races"]>[number];
 }
 
-const STRONG_GUARDS = ["state", "version", "unique", "lock", "atomic", "owner"];
 const HARMLESS_MODES = ["insert", "add", "merge"];
 
 /** The writes that tasks name under `races`, and those with which jobs and later consumers change contested rows. */
@@ -49,10 +49,6 @@ export function rivalWrites(blueprint: Blueprint): RivalWrite[] {
 }
 
 const ANY_STEP = { with: [], under: [], without: [], inNotes: false, isAbsent: false };
-
-export function isGuarded({ attributes }: Hop): boolean {
-  return STRONG_GUARDS.includes(attributes.guard ?? "");
-}
 
 /** Whether a write can lose a race. Inserts, increments and merges cannot, unless they check before writing. */
 export function canLose(hop: Hop): boolean {

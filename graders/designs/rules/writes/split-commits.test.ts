@@ -13,6 +13,17 @@ const REPAIR =
 
 test.for<WriteCase>([
   ["driver and ride commit apart", "uber", [APART], ["split-commit"]],
+  [
+    "a TTL undoes no price",
+    "online-auction",
+    [
+      [
+        `${BID} [`,
+        "write auctions [guard=state, ttl=30d]\nAPI->>Auction DB: write bids [commit=separate, ",
+      ],
+    ],
+    ["split-commit"],
+  ],
   ["the design does not say", "uber", [APART, [", commit=separate", ""]], ["ask-attribute?"]],
   ["a job compares the two", "uber", [APART, [SURGE, `${SURGE}\n\n### Repair\n\n${REPAIR}`]], []],
   [

@@ -49,9 +49,10 @@ export function splitCommits(blueprint: Blueprint, route: Route): Finding[] {
 }
 
 /** Whether a write that is left alone expires, is completed by the client's retry, or is found by a job. */
-function isRepaired({ design, routes }: Blueprint, first: Hop, second: Hop): boolean {
+function isRepaired(blueprint: Blueprint, first: Hop, second: Hop): boolean {
+  const { design, routes } = blueprint;
   const { guard, key, ttl = "forever", state } = first.attributes;
-  if (ttl !== "forever") return true;
+  if (ttl !== "forever" && blueprint.data(first.name).loss === "harmless") return true;
   // Without a key, a retry fails the check that its first attempt has passed, and stops there.
   const refusesRetry =
     (guard ?? "none") !== "none" && !["caller", "row", "same"].includes(key ?? "");

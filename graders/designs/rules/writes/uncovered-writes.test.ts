@@ -25,6 +25,18 @@ test.for<WriteCase>([
     ],
     [],
   ],
+  [
+    "a second row only joins the transaction",
+    "uber",
+    [[ACCEPT, CHECKED.replace("check", "transaction")]],
+    [],
+  ],
+  [
+    "a transaction relies on its read",
+    "uber",
+    [[ACCEPT, `read assignments + ${CHECKED.replace("check", "transaction")}`]],
+    ["lost-update"],
+  ],
   ["both rows have a condition", "uber", [[ACCEPT, CHECKED.replace("check", "state")]], []],
   [
     "a lock covers both rows",

@@ -3,7 +3,8 @@ import { isAfterFailure, isAlternative } from "../../design/branches.ts";
 import { type Hop, isDurableWrite, isLocal, isOneMessage, stepOf } from "../../design/design.ts";
 import { commitTogether, isRecordOfKeys } from "../../design/retry-keys.ts";
 import { type Finding, gate } from "../check.ts";
-import { canLose, isGuarded } from "./rival-writes.ts";
+import { isGuarded } from "../steps/guards.ts";
+import { canLose } from "./rival-writes.ts";
 
 /** Whether a later contested write needs a guard of its own: none in its transaction or earlier in its request covers it. */
 export function isUncovered(blueprint: Blueprint, { hops }: Route, write: Hop): boolean {
@@ -13,8 +14,9 @@ export function isUncovered(blueprint: Blueprint, { hops }: Route, write: Hop): 
     !isDurableWrite(write) && writes.some((it) => it.name === write.name && isDurableWrite(it));
   if (isCopy) return false;
   // A condition on one row does not protect what the server has read about another row.
-  const reliesOnRead =
-    write.attributes.guard === "check" || write.attributes.guard === "transaction";
+  const isRead = hops.some((it) => stepOf(it) === `read ${write.name}` && it.line <= write.line);
+  const ownGuard = write.attributes.guard;
+  const reliesOnRead = ownGuard === "check" || (ownGuard === "transaction" && isRead);
   const covers = (hop: Hop): boolean => {
     const { guard } = hop.attributes;
     if (commitTogether(hop, write, writes) && (!reliesOnRead || guard === "unique")) return true;
