@@ -1,4 +1,5 @@
 import { expect, test } from "vitest";
+import { blockingFindings } from "../../../fixtures/blocking-findings.ts";
 import { gradeChanged, gradeEdited } from "../../../fixtures/design-sheet.ts";
 import { fails, findingsIn } from "../../../fixtures/findings.ts";
 import { judgeToy, type Toy } from "../../../fixtures/toy-design.ts";
@@ -104,4 +105,42 @@ test("an older sheet keeps its ticks, and gets no follow-ups", () => {
   const { design } = gradeChanged("url-shortener", { questions: "status: a" }, { edition: 3 });
   expect(design!.missedGates).toEqual(["question.status"]);
   expect(design!.followUps).toBeUndefined();
+});
+
+test.for([
+  ["write orders [guard=state]", []],
+  ["read orders [guard=lock]", []],
+  ["read orders", ["scenario-not-handled"]],
+  ["write idempotencyKeys [key=caller, guard=unique, state=pending]", ["scenario-not-handled"]],
+  ["read payments [orderID=elsewhere]", ["scenario-not-handled"]],
+] as const)("two tabs without a unique order, but with %s", ([step, expected]) => {
+  const findings = blockingFindings("payments", [
+    ["orderID unique", "orderID"],
+    ["write payments [key=caller", `${step} + write payments [key=caller`],
+  ]);
+  expect(findings).toEqual(expected);
+});
+
+test.for([
+  ["timeout=150ms, fail=fallback", "", []],
+  ["timeout=50ms, fail=retry", "", []],
+  ["fail=hedge", "", []],
+  ["fail=skip", "timeout=150ms, ", []],
+  ["timeout=2s, fail=retry", "", ["scenario-not-handled"]],
+] as const)("a slow shard with %s", ([attributes, policy, expected]) => {
+  const findings = blockingFindings("search-engine", [
+    ["timeout=150ms, fail=skip", attributes],
+    ["policy: ", `policy: ${policy}`],
+  ]);
+  expect(findings).toEqual(expected);
+});
+
+test("a delayed message can return unpaid stock", () => {
+  const release =
+    "Kafka-)Sweeper: deliver [ack=after]\nSweeper->>Order DB: write orders [guard=state] + write stock [route=salted]";
+  const findings = blockingFindings("shopping-cart", [
+    [" + write stock []", ""],
+    ["Kafka-)Cart cleaner:", `${release}\nKafka-)Cart cleaner:`],
+  ]);
+  expect(findings).toEqual([]);
 });

@@ -1,17 +1,18 @@
 import type { Blueprint } from "../../calculate/blueprint.ts";
-import type { Condition } from "../../task/condition.ts";
+import { isRecordOfKeys } from "../../design/retry-keys.ts";
+import type { Condition, FieldCondition } from "../../task/condition.ts";
 import type { Question } from "../../task/design-parts.ts";
 import type { Diagnostic } from "../../text/diagnostic.ts";
 import type { Message } from "../../text/message.ts";
 import { asSentence, listText } from "../../text/phrases.ts";
 import type { Check } from "../check.ts";
 import { defineMessage, type Rule } from "../rule.ts";
-import { sideTables } from "../tables/missing-data.ts";
 import { ELSEWHERE } from "../tables/picked-fields.ts";
 import { isUniqueOnTrust } from "../tables/rival-keys.ts";
+import { isGuarded } from "../steps/guards.ts";
 import { anyOf, hasAttributes, holds, type Truth } from "./conditions.ts";
 import { stepsRaising } from "./task-questions.rule.ts";
-import { stepsOnOwnData } from "./unrecognized-steps.ts";
+import { hasOwnData, stepsOnOwnData } from "./unrecognized-steps.ts";
 
 /** `breaks` and each of `lacks` are clauses from the task's definition. */
 const MESSAGES = {
@@ -70,12 +71,14 @@ function checkQuestion(blueprint: Blueprint, id: string, question: Question): Ch
   const check = { id: `question.${id}`, label: question.ask, weight: 0, faults: [] };
   const steps = stepsRaising(blueprint, question);
   const step = steps.find(({ branch }) => branch !== "rare") ?? steps[0];
+  const policy = blueprint.design.policy?.values;
+  const withPolicy = steps.map((it) => ({ ...it, attributes: { ...policy, ...it.attributes } }));
   const supports: Support[] = [];
   const lacks = new Set<string>();
   for (const { consequence, saidBy, needs } of question.options) {
     if (consequence !== undefined) continue;
     if (step !== undefined && saidBy !== undefined && needs.length === 0) {
-      supports.push(steps.some((it) => hasAttributes(it, saidBy)));
+      supports.push(withPolicy.some((it) => hasAttributes(it, saidBy)));
       lacks.add(attributesText(saidBy));
     }
     if (needs.length === 0) continue;
@@ -112,13 +115,22 @@ function supportFor(blueprint: Blueprint, conditions: readonly Condition[]): Sup
 /** Like `holds`, but neither the author's word nor a request that is left out proves anything. */
 function evidenceFor(blueprint: Blueprint, condition: Condition): Support {
   const truth = holds(blueprint, condition);
-  if (truth !== true) return truth;
   if ("in" in condition && blueprint.sketched.includes(condition.in ?? "")) return "unclear";
-  if (!("field" in condition)) return true;
-  const picked = blueprint.hops.flatMap(({ attributes }) => attributes[condition.field] ?? []);
-  if (picked.includes(ELSEWHERE))
-    return sideTables(blueprint.design.keys.model).length > 0 && "unclear";
-  return isUniqueOnTrust(blueprint, condition) ? "unclear" : true;
+  if (!("field" in condition)) return truth;
+  if (truth !== true) return mayGuardInstead(blueprint, condition) ? "unclear" : truth;
+  const isVouched = blueprint.hops.some((it) => it.attributes[condition.field] === ELSEWHERE);
+  return isVouched || isUniqueOnTrust(blueprint, condition) ? "unclear" : true;
+}
+
+/** Whether a guard on the author's own data, taken by the time a row is inserted, may do the job of a unique key. */
+function mayGuardInstead(blueprint: Blueprint, { of, isUnique }: FieldCondition): boolean {
+  if (!isUnique) return false;
+  return blueprint.routes.some(({ hops, task }) => {
+    const insert = hops.find((it) => it.verb === "write" && blueprint.data(it.name).entity === of);
+    if (task === undefined || insert === undefined) return false;
+    const guards = hops.filter((it) => it.line <= insert.line && isGuarded(it));
+    return guards.some((it) => hasOwnData(blueprint, it) && !isRecordOfKeys(it));
+  });
 }
 
 /** The support of alternatives, of which one is enough. */
