@@ -63,9 +63,9 @@ test("the policy is asked for, the last answer plays the incidents, and another 
 test("the remedies of a policy combine", () => {
   const text = renderCart("");
   click("Review", "Show the options");
-  for (const label of [/wait longer/, /one retry for ten/, /refuse new calls/])
+  for (const label of [/within a second/, /one retry for ten/, /refuse new calls/])
     click(screen.getByLabelText(label));
-  fireEvent.submit(screen.getByLabelText(/wait longer/));
+  fireEvent.submit(screen.getByLabelText(/within a second/));
   expect(text()).toContain("\npolicy: retries=3, backoff=1s, budget=10%, shed=250ms\n");
 });
 
