@@ -2,6 +2,8 @@ import type { Hop } from "../design/design.ts";
 import type { Blueprint } from "./blueprint.ts";
 
 const COUNTER = /(?:^n|num|cnt|count|counter|total|sum|value|hit|visit|view|click)s?$/i;
+/** Key columns that split a counter, and cannot tell two events apart. */
+const COUNTER_PART = /(?:minute|hour|day|date|month|bucket|shard|slot)$/i;
 
 /**
  * Where the rows of one key go, if a write adds a row for each event instead of raising the task's counter. Its table
@@ -25,8 +27,8 @@ export function eventRowsOf(
     main.entity.columns.some((it) => it.key !== "pk" && roles.get(it.name)?.isPrimary === false) ||
     table.columns.some((it) => COUNTER.test(it.name));
   const primary = table.columns.filter(({ isPrimary }) => isPrimary);
-  if (hasCount || counted.includes(undefined) || primary.every((it) => counted.includes(it)))
-    return undefined;
+  const isCounterKey = primary.every((it) => counted.includes(it) || COUNTER_PART.test(it.name));
+  if (hasCount || counted.includes(undefined) || isCounterKey) return undefined;
   const stated = partitions.get(to)?.keys;
   const hasOwnId = !primary.some((it) => counted.includes(it));
   return hasOwnId && (stated === undefined || stated.includes("id")) ? "spread" : "onePartition";
