@@ -1,4 +1,4 @@
-import { type Hop, timersOf } from "../design/design.ts";
+import { ancestorsOf, type Hop, timersOf } from "../design/design.ts";
 import { isInForce } from "../task/editions/editions.ts";
 import { TIMED_WORK } from "../task/editions/task-in-edition.ts";
 import type { Blueprint } from "./blueprint.ts";
@@ -28,11 +28,23 @@ export function crowdPushes(blueprint: Blueprint, hotRequest: string | undefined
       );
     const toCrowd = all.filter(({ to }) => to === hops[0]?.from);
     const candidates = (toCrowd.length > 0 ? toCrowd : all).map((hop) => {
-      const ticks = timersOf(hop).map(({ everySeconds = 0 }) => 1 / everySeconds);
+      const ticks = [hop, ...feedersOf(blueprint, request, hop)]
+        .flatMap(timersOf)
+        .map(({ everySeconds = 0 }) => 1 / everySeconds);
       return { hop, devices, perSecond: Math.min(blueprint.value(rate), ...ticks) };
     });
     // Of several pushes, the more frequent may go to a single user.
     pushes.push(...candidates.toSorted((a, b) => a.perSecond - b.perSecond).slice(0, 1));
   }
   return pushes;
+}
+
+/** The steps that bring a request's changes to a push that is drawn in another diagram. */
+function feedersOf(blueprint: Blueprint, request: string, push: Hop): Hop[] {
+  if (blueprint.route(request)?.hops.includes(push) === true) return [];
+  const senders = [push, ...ancestorsOf(push)].map(({ from }) => from);
+  return blueprint.routes
+    .filter((it) => it.request === request || it.task === undefined)
+    .flatMap(({ hops }) => hops)
+    .filter(({ verb, from, to }) => verb !== "push" && from !== to && senders.includes(to));
 }

@@ -32,3 +32,15 @@ test("pushing every price overloads the servers, from the fourth edition on", ()
   expect(blockingFindings("online-auction", edits)).toEqual(["too-many-pushes"]);
   expect(blockingFindings("online-auction", edits, 3)).toEqual([]);
 });
+
+test("a timer also limits a push that is drawn with the connection", () => {
+  const findings = blockingFindings("online-auction", [
+    [TIMED, ""],
+    [
+      "Auction DB-)Bus: relay [] the new price, to the auction's topic",
+      "Auction DB-)Closer: relay\nloop every 1s\nCloser->>Bus: send\nend",
+    ],
+    ["Stream servers: hold", `Stream servers: hold\n${PUSH}`],
+  ]);
+  expect(findings).toEqual([]);
+});
