@@ -2,7 +2,7 @@ import type { Blueprint, Route } from "../../calculate/blueprint.ts";
 import { isAlternative } from "../../design/branches.ts";
 import { capacityOf, consumerOf, type Hop } from "../../design/design.ts";
 import type { Bypass } from "../../task/data-flow.ts";
-import { includesName } from "../../text/names.ts";
+import { includesName, nameWords } from "../../text/names.ts";
 import { asSentence } from "../../text/phrases.ts";
 import type { Message } from "../../text/message.ts";
 import { type Finding, gate } from "../check.ts";
@@ -12,6 +12,8 @@ import { accessOf, mentionsData } from "./data-names.ts";
 
 /** A `reason` is a clause from the task's definition. */
 type Gap = Access & { readonly reason: string };
+
+const AFTER_NOUN = / (?:by|of|per|from|id|list|set|cache|index)\b.*/;
 
 const EXAMPLE = { data: "celebrityTweets", box: "Redis", reason: "followers miss a tweet" };
 
@@ -60,37 +62,45 @@ export function brokenBypasses(blueprint: Blueprint, { hops }: Route, bypass: By
         capacityOf(hop.to).isDurable === true && blueprint.writersOf(hop.to, bypass.of).size > 0;
       if (partners.length === 0 && !isQuery && isOnlyCopy(hop))
         findings.push(gate({ rule: "list-never-written", params }, hop));
-    } else if (partners.length === 0) findings.push(gate({ rule: "list-never-read", params }, hop));
-    else if (hop.isHandOff && consumerOf(hop) !== undefined && partners.every(isOnlyCopy))
+    } else if (partners.length === 0) {
+      // A list that gets every row may serve a page that the task leaves out, such as a profile.
+      if (hop.isOptional === true || hop.lanes.some(({ isParallel }) => !isParallel))
+        findings.push(gate({ rule: "list-never-read", params }, hop));
+    } else if (hop.isHandOff && consumerOf(hop) !== undefined && partners.every(isOnlyCopy))
       findings.push(gate({ rule: "list-write-not-awaited", params }, hop));
   }
   return findings;
 }
 
 /** Whether a step uses such a list, going by its name, or by its place in the other branch of the fan-out. */
-function isBypass(
-  blueprint: Blueprint,
-  hop: Hop,
-  hops: readonly Hop[],
-  { data, of, names }: Bypass,
-): boolean {
+function isBypass(blueprint: Blueprint, hop: Hop, hops: readonly Hop[], bypass: Bypass): boolean {
   if (!isOwnAccess(blueprint, hop) || hop.branch !== "always") return false;
-  if (![data, of].some((it) => mentionsData(blueprint, hop.name, it))) return false;
-  const isFanOut = (it: Hop): boolean => it.verb === "write" && it.name === data;
+  if (namesBypass(blueprint, hop.name, bypass)) return true;
+  const isFanOut = (it: Hop): boolean => it.verb === "write" && it.name === bypass.data;
   return (
-    names.some((it) => includesName(hop.name, it)) ||
-    (hop.verb === "write" && hops.some((it) => isFanOut(it) && isAlternative(it, hop)))
+    hop.verb === "write" &&
+    namesRows(blueprint, hop.name, bypass) &&
+    hops.some((it) => isFanOut(it) && isAlternative(it, hop))
   );
+}
+
+export function namesBypass(blueprint: Blueprint, name: string, bypass: Bypass): boolean {
+  return bypass.names.some((it) => includesName(name, it)) && namesRows(blueprint, name, bypass);
+}
+
+/** Whether a name's main noun is the fanned-out data, as in `tweetsByAuthor`, but not in `tweetAuthors`. */
+function namesRows(blueprint: Blueprint, name: string, { data, of }: Bypass): boolean {
+  const noun = nameWords(name).join(" ").replace(AFTER_NOUN, "").split(" ").at(-1) ?? "";
+  return [data, of].some((it) => mentionsData(blueprint, noun, it));
 }
 
 /** The reads for a write, or the writes for a read. Two names in one box that both lack a partner may mean the same data. */
 function partnersOf(blueprint: Blueprint, hop: Hop): Hop[] {
-  const own = blueprint.hops.filter((it) => isOwnAccess(blueprint, it));
-  const isUnpaired = ({ name, verb }: Hop): boolean =>
-    !own.some((it) => it.name === name && it.verb !== verb);
-  return own.filter(
-    (it) => it.verb !== hop.verb && (it.name === hop.name || (it.to === hop.to && isUnpaired(it))),
-  );
+  const isOpposite = (it: Hop): boolean => it.verb !== hop.verb && isOwnAccess(blueprint, it);
+  const named = blueprint.hops.filter((it) => it.name === hop.name && isOpposite(it));
+  if (named.length > 0) return named;
+  const paired = new Set(blueprint.hops.filter((it) => it.verb === hop.verb).map((it) => it.name));
+  return blueprint.hops.filter((it) => it.to === hop.to && !paired.has(it.name) && isOpposite(it));
 }
 
 function isOwnAccess(blueprint: Blueprint, { verb, name, isDelete }: Hop): boolean {

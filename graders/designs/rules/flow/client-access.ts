@@ -42,7 +42,7 @@ export const CLIENT_ACCESS_MESSAGES = {
 const HIDDEN = /hidden|secret|private/i;
 const PUBLIC = /sample|example|public|visib/i;
 /** Fields that describe a secret without revealing it. */
-const SUMMARY = /count|num|total|passed|failed|version/i;
+const SUMMARY = /count|num|total|passed|failed|version|result|status|verdict|^has/i;
 
 /** Finds a secret in a request's response, or a read of a secret that serves nothing but the response. */
 export function leakedSecrets(blueprint: Blueprint, route: Route, secret: Secret): Finding[] {

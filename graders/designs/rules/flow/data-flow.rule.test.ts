@@ -1,18 +1,9 @@
 import { expect, test } from "vitest";
+import { blockingFindings } from "../../../fixtures/blocking-findings.ts";
 import { gradeChanged, gradeEdited } from "../../../fixtures/design-sheet.ts";
 
 type Edit = [string, string];
 type Case = [name: string, slug: string, edits: Edit[], rules: string[]];
-
-function gatesOf(slug: string, edits: Edit[], edition = 4) {
-  const { checks, problems } = gradeEdited(
-    slug,
-    { edits },
-    { edition, skipsIncidents: true },
-  ).design!;
-  const gates = checks.flatMap(({ faults }) => faults).filter(({ isGate }) => isGate);
-  return [...problems, ...gates].map(({ rule }) => rule);
-}
 
 const OVERWRITE: Edit = ["mode=add", "mode=overwrite"];
 const TO_ANY: Edit = ["route=by:videoID", "route=any"];
@@ -20,6 +11,22 @@ const GATHER = "Ranker->>Counter: [route=all] ask for the leaders";
 const WRITE_LIST =
   "Fan-out->>Feed cache: write celebrityTweets [] add the ID to the author's own list";
 const READ_LIST = "Feed service->>Feed cache: read celebrityTweets";
+const listFilledEvery = (period: string): Edit[] => [
+  [WRITE_LIST, ""],
+  [
+    "## Questions",
+    [
+      "## Background jobs",
+      "```",
+      `loop every ${period}`,
+      "Fan-out->>Tweets DB: read tweets",
+      WRITE_LIST,
+      "end",
+      "```",
+      "## Questions",
+    ].join("\n"),
+  ],
+];
 const READ_TESTS: Edit = [
   "API->>API: read problems",
   "API->>API: read tests [ttl=immutable]\nopt miss\nAPI->>Test store: read tests\nend\nAPI->>API: read problems",
@@ -34,7 +41,7 @@ const toolAfter = (steps: string): Edit => [
 test.for<Case>([
   ["a batch replaces a total", "url-shortener", [OVERWRITE], ["total-overwritten"]],
   ["a batch replaces a bucket", "top-k", [OVERWRITE], ["total-overwritten"]],
-  ["no owner is asked", "top-k", [[GATHER, ""]], ["window-stands-still", "derived-without-source"]],
+  ["no owner is asked", "top-k", [[GATHER, ""]], ["derived-without-source"]],
   ["one owner is asked", "top-k", [["route=all", "route=any"]], ["ranking-misses-owners"]],
   ["events go anywhere", "top-k", [TO_ANY], ["ranking-of-partial-totals"]],
   [
@@ -43,6 +50,16 @@ test.for<Case>([
     [["by:videoID", "by:userID"]],
     ["ranking-of-partial-totals"],
   ],
+  [
+    "a store cannot derive the list",
+    "top-k",
+    [
+      ["Ranker->>List store: write topLists [mode=overwrite] one row for each window", ""],
+      ["store: read topLists", "store: read topLists [filledBy=store]"],
+    ],
+    ["read-never-written"],
+  ],
+  ["a job fills a list hourly", "twitter", listFilledEvery("1h"), ["source-too-slow"]],
   ["a list is not written", "twitter", [[WRITE_LIST, ""]], ["list-never-written"]],
   ["a list is not read", "twitter", [[READ_LIST, ""]], ["list-never-read"]],
   [
@@ -77,8 +94,8 @@ test.for<Case>([
   ],
   ["a model's output calls a tool", "doc-assistant", [toolAfter("")], ["known-flaw"]],
 ])("fails from the fourth edition: %s", ([, slug, edits, rules]) => {
-  expect(gatesOf(slug, edits)).toEqual(rules);
-  expect(gatesOf(slug, edits, 3)).toEqual([]);
+  expect(blockingFindings(slug, edits)).toEqual(rules);
+  expect(blockingFindings(slug, edits, 3)).toEqual([]);
 });
 
 test.for<[string, string, Edit[]]>([
@@ -107,6 +124,14 @@ test.for<[string, string, Edit[]]>([
       ],
     ],
   ],
+  ["a job fills a list in time", "twitter", listFilledEvery("10s")],
+  ["authors are no list of tweets", "twitter", [[READ_LIST, `${READ_LIST} + read tweetAuthors`]]],
+  [
+    "a list serves profiles",
+    "twitter",
+    [["alt []", "Fan-out->>Tweet cache: write authorTweets\nalt []"]],
+  ],
+  ["results reveal no secret", "online-judge", [["samples, limits", "hiddenTestResults, limits"]]],
   ["a list has two names", "twitter", [["read celebrityTweets", "read vipPosts"]]],
   [
     "a column marks the public tests",
@@ -124,16 +149,22 @@ test.for<[string, string, Edit[]]>([
     [toolAfter("Client->>Gateway: [] confirm\nGateway->>Assistant: [] confirm")],
   ],
 ])("passes: %s", ([, slug, edits]) => {
-  expect(gatesOf(slug, edits)).toEqual([]);
+  expect(blockingFindings(slug, edits)).toEqual([]);
 });
 
-test("a read of a secret that the API does not return is listed as not checked", () => {
-  const { design } = gradeEdited(
-    "online-judge",
-    { edits: [READ_TESTS] },
-    { edition: 4, skipsIncidents: true },
-  );
-  expect(design!.notChecked.map(({ rule }) => rule)).toContain("secret-not-checked");
+test.for<[string, string, Edit[]]>([
+  ["secret-not-checked", "online-judge", [READ_TESTS]],
+  [
+    "filling-not-checked",
+    "twitter",
+    [
+      [WRITE_LIST, ""],
+      ["read celebrityTweets", "read pointers"],
+    ],
+  ],
+])("a doubtful read is listed as %s", ([id, slug, edits]) => {
+  const { design } = gradeEdited(slug, { edits }, { edition: 4, skipsIncidents: true });
+  expect(design!.notChecked.map(({ rule }) => rule)).toContain(id);
 });
 
 test.for([

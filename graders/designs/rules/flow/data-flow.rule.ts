@@ -9,7 +9,7 @@ import {
   uncheckedSecrets,
 } from "./client-access.ts";
 import { RANKING_MESSAGES, rankingFindings, uncheckedRankings } from "./rankings.ts";
-import { missingSources, SOURCE_MESSAGES } from "./sources.ts";
+import { missingSources, SOURCE_MESSAGES, unwrittenData } from "./sources.ts";
 import { overwrittenTotals, TOTAL_MESSAGES } from "./totals.ts";
 
 const MESSAGES = {
@@ -28,7 +28,8 @@ export const DATA_FLOW_RULE: Rule<typeof MESSAGES> = {
   stage: "design",
   needsAllRequests: true,
   check: checkDataFlow,
-  believes: (blueprint) => [...uncheckedRankings(blueprint), ...uncheckedSecrets(blueprint)],
+  believes: (blueprint) =>
+    [uncheckedRankings, uncheckedSecrets, unwrittenData].flatMap((list) => list(blueprint)),
   messages: MESSAGES,
   checks: {
     dataFlow: {
@@ -46,7 +47,8 @@ export const DATA_FLOW_RULE: Rule<typeof MESSAGES> = {
 
 /** Holds the steps against the task's `dataFlow`. The check is listed only if it fails. */
 function checkDataFlow(blueprint: Blueprint): Check[] {
-  const faults = distinct(blueprint.routes.flatMap((route) => findingsIn(blueprint, route)));
+  const inRoutes = blueprint.routes.flatMap((route) => findingsIn(blueprint, route));
+  const faults = distinct([...missingSources(blueprint), ...inRoutes]);
   return faults.length === 0
     ? []
     : [{ id: "dataFlow", label: "Where data comes from and goes", weight: 0, faults }];
@@ -54,7 +56,6 @@ function checkDataFlow(blueprint: Blueprint): Check[] {
 
 function findingsIn(blueprint: Blueprint, route: Route): Finding[] {
   const {
-    derived = [],
     totals = [],
     rankings = [],
     bypasses = [],
@@ -62,7 +63,6 @@ function findingsIn(blueprint: Blueprint, route: Route): Finding[] {
     serverValues = [],
   } = blueprint.task.dataFlow ?? {};
   return [
-    ...derived.flatMap((it) => missingSources(blueprint, route, it)),
     ...totals.flatMap((it) => overwrittenTotals(blueprint, route, it)),
     ...rankings.flatMap((it) => rankingFindings(blueprint, route, it)),
     ...bypasses.flatMap((it) => brokenBypasses(blueprint, route, it)),

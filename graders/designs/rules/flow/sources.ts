@@ -1,6 +1,6 @@
-import type { Blueprint, Route } from "../../calculate/blueprint.ts";
-import { type Box, capacityOf, type Hop } from "../../design/design.ts";
-import type { Derivation } from "../../task/data-flow.ts";
+import type { Blueprint } from "../../calculate/blueprint.ts";
+import { type Box, capacityOf, type Hop, isLocal, stepOf } from "../../design/design.ts";
+import type { Diagnostic } from "../../text/diagnostic.ts";
 import type { Message } from "../../text/message.ts";
 import { type Finding, gate } from "../check.ts";
 import { defineMessage } from "../rule.ts";
@@ -20,20 +20,31 @@ export const SOURCE_MESSAGES = {
   }),
 };
 
-/** Finds a job that writes derived data, although none of its boxes has a source. */
-export function missingSources(
+/** Finds the jobs that write derived data, although none of their boxes has a source. */
+export function missingSources(blueprint: Blueprint): Finding[] {
+  const findings: Finding[] = [];
+  for (const { data, from } of blueprint.task.dataFlow?.derived ?? []) {
+    for (const { hops } of blueprint.routes.filter(({ task }) => task === undefined)) {
+      const write = hops.findLast((it) => stepOf(it) === `write ${data}` && it.isDelete !== true);
+      if (write === undefined || hasSource(blueprint, hops, write, [data, ...from])) continue;
+      const source = ownNameOf(blueprint, from[0] ?? "");
+      const params = { ...accessOf(write), writer: write.from.name, source };
+      findings.push(gate({ rule: "derived-without-source", params }, write));
+    }
+  }
+  return findings;
+}
+
+function hasSource(
   blueprint: Blueprint,
-  { task, hops }: Route,
-  { data, from }: Derivation,
-): Finding[] {
-  const write = hops.findLast(
-    (it) => it.verb === "write" && it.name === data && it.isDelete !== true,
-  );
-  if (task !== undefined || write === undefined) return [];
-  const sources = [data, ...from];
-  const elsewhere = blueprint.hops.filter((it) => !hops.includes(it));
-  const mayHaveSource = (box: Box): boolean =>
-    capacityOf(box).role !== "logic" || elsewhere.some(({ to }) => to === box);
+  job: readonly Hop[],
+  write: Hop,
+  sources: string[],
+): boolean {
+  const own = new Set(job);
+  const elsewhere = blueprint.hops.filter((it) => !own.has(it));
+  const called = new Set(elsewhere.map(({ to }) => to));
+  const mayHaveSource = (box: Box): boolean => capacityOf(box).role !== "logic" || called.has(box);
   const bringsSource = (hop: Hop): boolean =>
     hop.verb === "read"
       ? mayAccess(blueprint, hop, sources)
@@ -42,9 +53,17 @@ export function missingSources(
   const isInStore = elsewhere.some(
     (it) => it.to === write.to && it.verb === "write" && sources.includes(it.name),
   );
-  const isFetched = hops.slice(0, hops.indexOf(write)).some(bringsSource);
-  if (isInStore || isFetched || hops.some((it) => mayHaveSource(it.from))) return [];
-  const source = ownNameOf(blueprint, from[0] ?? "");
-  const params = { ...accessOf(write), writer: write.from.name, source };
-  return [gate({ rule: "derived-without-source", params }, write)];
+  const isFetched = job.slice(0, job.indexOf(write)).some(bringsSource);
+  return isInStore || isFetched || job.some((it) => mayHaveSource(it.from));
+}
+
+/** Lists as not checked the author's own data that a step reads from a store to which no step writes that data. */
+export function unwrittenData(blueprint: Blueprint): Diagnostic[] {
+  const unwritten = new Map<string, Diagnostic>();
+  for (const hop of blueprint.hops) {
+    if (hop.verb !== "read" || isLocal(hop) || blueprint.data(hop.name).isListed) continue;
+    if (blueprint.writersOf(hop.to, hop.name).size === 0 && blueprint.fallbackOf(hop) === undefined)
+      unwritten.set(hop.name, { rule: "filling-not-checked", params: accessOf(hop) });
+  }
+  return [...unwritten.values()];
 }

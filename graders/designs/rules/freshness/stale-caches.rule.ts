@@ -8,6 +8,7 @@ import {
   stepOf,
 } from "../../design/design.ts";
 import { seconds } from "../../quantity/figures.ts";
+import { acceptsVouching } from "../../task/editions/vouching.ts";
 import type { Diagnostic } from "../../text/diagnostic.ts";
 import type { Message } from "../../text/message.ts";
 import { theRequest } from "../../text/phrases.ts";
@@ -178,7 +179,10 @@ function staleCopy(
   }
   const attribute = invalidationAttribute(copy);
   if (isUnseen(blueprint, attribute)) return [];
-  const candidates = hops.filter((hop) => mayInvalidate(hop, read));
+  // A write of the task's other data leaves this entry as it is, whatever its author answers.
+  const mayBeEntry = ({ name }: Hop): boolean =>
+    acceptsVouching(blueprint.edition) || name === data || !blueprint.data(name).isListed;
+  const candidates = hops.filter((hop) => mayInvalidate(hop, read) && mayBeEntry(hop));
   const picked = whichStep(blueprint, candidates, {
     attribute,
     question: { rule: "ask-clearing-step", params: { box, data, limitSeconds } },

@@ -16,3 +16,19 @@ test.for([
   ];
   expect(blockingFindings("twitter", edits, edition).includes("stale-cache")).toBe(isStale);
 });
+
+test.for([
+  [3, false],
+  [4, true],
+] as const)(
+  "a write of other data is named as the invalidation, in edition %i",
+  ([edition, isStale]) => {
+    const edits: [string, string][] = [
+      ["ttl=1m", "ttl=1d, linksInRedisStep=remove.delete-clicks"],
+      ["delete links", "delete clicks"],
+    ];
+    expect(blockingFindings("url-shortener", edits, edition)).toEqual(
+      isStale ? ["stale-cache"] : [],
+    );
+  },
+);

@@ -4,15 +4,21 @@ import { isInForce } from "../../task/editions/editions.ts";
 import { TIMED_WORK } from "../../task/editions/task-in-edition.ts";
 import type { Entity } from "../../task/system.ts";
 import { lastWord } from "../../text/names.ts";
+import { namesBypass } from "../flow/bypasses.ts";
 import { tablesOf } from "../tables/stored-tables.ts";
+import { timerSeconds } from "./timer-delays.ts";
 
 /**
  * How stale the data that a request reads may be. The author's own data has a limit if it lists the rows that another
- * request creates, such as an account's newest posts: the task's limit between those two requests.
+ * request creates, such as an account's newest posts: the task's limit between those two requests. A list that
+ * a timer fills instead of a fan-out has the fan-out's limit.
  */
 export function stalenessLimit(blueprint: Blueprint, reader: Route, data: string): Stored["fresh"] {
   const { isListed, fresh } = blueprint.data(data);
   if (isListed || !isInForce(TIMED_WORK, blueprint.edition)) return fresh;
+  const bypass = blueprint.task.dataFlow?.bypasses?.find((it) => namesBypass(blueprint, data, it));
+  if (bypass !== undefined && isWrittenByTimers(blueprint, data))
+    return blueprint.data(bypass.data).fresh;
   const after = requestsListedIn(blueprint, data);
   const limits = Object.entries(blueprint.task.data)
     .filter(([name]) => reader.task?.ways.some((way) => `read ${name}` in way) === true)
@@ -22,6 +28,11 @@ export function stalenessLimit(blueprint: Blueprint, reader: Route, data: string
     (a, b) => blueprint.value(b.within) - blueprint.value(a.within),
   );
   return longest && { ...longest, after };
+}
+
+function isWrittenByTimers({ hops }: Blueprint, data: string): boolean {
+  const writes = hops.filter(({ verb, name }) => verb === "write" && name === data);
+  return writes.length > 0 && writes.every((it) => timerSeconds(it) > 0);
 }
 
 /** The requests that store a row of the task's data, and add that row to a list of the author's own. */

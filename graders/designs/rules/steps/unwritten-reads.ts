@@ -8,6 +8,7 @@ import {
   isCacheRead,
   isLocal,
 } from "../../design/design.ts";
+import { acceptsVouching } from "../../task/editions/vouching.ts";
 import { FILLED_BY } from "../../task/further-attributes.ts";
 import type { Diagnostic } from "../../text/diagnostic.ts";
 import type { Message } from "../../text/message.ts";
@@ -109,7 +110,14 @@ function neverWritten(blueprint: Blueprint, hop: Hop, writer: string): Finding |
     );
   const params = { data: name, box: to.name };
   const finding = { rule: "read-never-written", params: { ...params, writer, isReplica } } as const;
-  const isFed = blueprint.hops.some((it) => it.to === to && it.verb !== "read");
+  const { from: sources } = blueprint.task.dataFlow?.derived?.find((it) => it.data === name) ?? {};
+  const mayBeSource = (data: string): boolean =>
+    acceptsVouching(blueprint.edition) ||
+    !blueprint.data(data).isListed ||
+    (sources?.includes(data) ?? true);
+  const isFed = blueprint.hops.some(
+    (it) => it.to === to && it.verb !== "read" && mayBeSource(it.name),
+  );
   // Only typed steps can store an answer. Steps in the older English format have `isGuessed`.
   const mayFillItself =
     (isReplica || (isFed && !isWritten && !isCacheRead(hop))) && hop.isGuessed === undefined;
