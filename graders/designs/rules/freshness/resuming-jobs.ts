@@ -1,24 +1,28 @@
 import type { Blueprint, Route } from "../../calculate/blueprint.ts";
 import { holdersOf } from "../../calculate/connections.ts";
-import { ancestorsOf, type Hop, stepOf } from "../../design/design.ts";
+import { ancestorsOf, type Hop, rootOf, stepOf, timersOf } from "../../design/design.ts";
+import { sum } from "../../quantity/score.ts";
 import { isTime, mentions } from "../../sheet/tables/column-kinds.ts";
 import type { Stall } from "../../task/timed-work.ts";
 import { isAction } from "../steps/shapes.ts";
 import { tablesOf } from "../tables/stored-tables.ts";
-import { timerSeconds } from "./timer-delays.ts";
+import { significantPeriods, timerSeconds } from "./timer-delays.ts";
 
 const DEADLINE = ["expires", "expiry", "deadline", "due", "until", "timeout"];
+const ARCHIVES = ["warehouse", "object"];
 const START = ["created", "requested"];
 
-/** The jobs that act on a request's stalled work. A job that calls the provider or writes other data has another purpose. */
+/** The jobs that act on a request's stalled work. A job that calls the provider, archives or writes other data has another purpose. */
 export function resumingJobs(blueprint: Blueprint, stall: Stall, request: Route): Route[] {
   const written = request.hops.filter(({ verb }) => verb === "write").map(({ name }) => name);
-  const isAboutWork = ({ name }: Hop): boolean => [...stall.data, ...written].includes(name);
+  const workData = new Set([...stall.data, ...written]);
+  const isAboutWork = ({ name }: Hop): boolean => workData.has(name);
   const isForeign = (hop: Hop): boolean =>
     hop.verb === "call"
       ? hop.name !== "other"
-      : blueprint.data(hop.name).loss === "never" && !isAboutWork(hop);
-  return blueprint.routes.filter((job) => {
+      : ARCHIVES.includes(hop.to.kind) ||
+        (blueprint.data(hop.name).loss === "never" && !isAboutWork(hop));
+  return blueprint.routes.flatMap(loopsOf).filter((job) => {
     const { task, hops } = job;
     if (task !== undefined || hops[0]?.from.capacity.role === "outside") return false;
     const acts = hops.some(
@@ -26,6 +30,14 @@ export function resumingJobs(blueprint: Blueprint, stall: Stall, request: Route)
     );
     return acts && hops.some(isAboutWork) && (repeatsSteps(stall, job) || !hops.some(isForeign));
   });
+}
+
+/** One diagram can hold several jobs, each in its own loop. */
+function loopsOf(route: Route): Route[] {
+  const loopOf = (hop: Hop): number | undefined => rootOf(hop).timerLine;
+  const loops = [...new Set(route.hops.map(loopOf))];
+  if (loops.includes(undefined)) return [route];
+  return loops.map((loop) => ({ ...route, hops: route.hops.filter((it) => loopOf(it) === loop) }));
 }
 
 /** Whether a job does the work itself: it finds rows, repeats one of the request's steps, and changes those rows. */
@@ -47,11 +59,12 @@ export function requeues({ routes }: Blueprint, request: Route, job: Route): boo
   });
 }
 
-/** How often a job runs. A consumer runs as often as the quickest job that sends to its queue. */
+/** How long work waits for a job. A consumer also waits for the quickest job that sends to its queue. */
 export function periodSecondsOf({ hops }: Blueprint, job: Route): number {
   const sends = hops.filter(({ verb, to }) => verb === "send" && to === job.hops[0]?.from);
   const fed = sends.length === 0 ? 0 : Math.min(...sends.map(timerSeconds));
-  return Math.max(fed, ...job.hops.map(timerSeconds));
+  const paths = job.hops.map((hop) => timersOf(hop).map(({ everySeconds = 0 }) => everySeconds));
+  return Math.max(...paths.map((periods) => sum(significantPeriods([fed, ...periods]))));
 }
 
 /** Whether a job takes the last of the repeated steps, or hands the work to something that does. */
@@ -74,18 +87,16 @@ export function finishes(blueprint: Blueprint, stall: Stall, request: Route, job
         relay.outboxOf === to &&
         request.hops.slice(0, request.hops.indexOf(relay)).some((it) => it.name === name),
     );
+  const isConsumed = ({ to }: Hop): boolean =>
+    request.hops.some((it) => it.to === to) ||
+    blueprint.hops.some((it) => it.from === to && !job.hops.includes(it));
   const reached = new Set([job.hops[0]?.from]);
   for (const [at, hop] of job.hops.entries()) {
     if (!reached.has(hop.from) && hop.verb !== "read" && hop.verb !== "deliver") continue;
     reached.add(hop.from).add(hop.to);
     if (stepOf(hop) === last && (goals.length === 0 || goals.some(({ to }) => to === hop.to)))
       return true;
-    if (
-      hop.verb === "send" &&
-      blueprint.hops.some((it) => it.from === hop.to && !job.hops.includes(it))
-    )
-      return true;
-    if (hop.verb === "send" && request.hops.some(({ to }) => to === hop.to)) return true;
+    if (hop.verb === "send" && isConsumed(hop)) return true;
     if (hop.verb === "write" && (isRelayed(hop) || isPolled(hop))) return true;
     if (!["pass", "call"].includes(hop.verb) || !isAction(hop, job)) continue;
     // A routed call only finds the server that holds a connection, and a call before the claim only gathers facts.
@@ -100,30 +111,25 @@ export function finishes(blueprint: Blueprint, stall: Stall, request: Route, job
   return false;
 }
 
-/** The column with the work's deadline, if the jobs search only tables that cannot tell what is overdue. */
+/** The column with the work's deadline, if a job searches only tables that cannot tell what is overdue. */
 export function unreadDeadline(
   blueprint: Blueprint,
   stall: Stall,
-  jobs: readonly Route[],
+  { hops }: Route,
 ): { data: string; table: string; column: string } | undefined {
-  const searched = new Set<string>();
-  for (const { hops } of jobs) {
-    const end = hops.findIndex((hop) => stall.repeats.includes(stepOf(hop)));
-    for (const [at, { verb, name }] of hops.entries()) {
-      const isEarly = end < 0 || at < end;
-      if (verb === "deliver" && at === 0) return undefined;
-      if (
-        isEarly ? verb === "read" || verb === "write" : verb === "read" && stall.data.includes(name)
-      )
-        searched.add(name);
-    }
-  }
+  if (hops[0]?.verb === "deliver") return undefined;
+  const end = hops.findIndex((hop) => stall.repeats.includes(stepOf(hop)));
+  const searches = hops.filter(({ verb, name }, at) =>
+    end < 0 || at < end
+      ? verb === "read" || verb === "write"
+      : verb === "read" && stall.data.includes(name),
+  );
   const mayTell = (data: string): boolean =>
     !stall.data.includes(data) ||
     tablesOf(blueprint, data).some(({ columns }) =>
       columns.some((it) => (isTime(it) || mentions(it, DEADLINE)) && !mentions(it, START)),
     );
-  if ([...searched].some(mayTell)) return undefined;
+  if (searches.some(({ name }) => mayTell(name))) return undefined;
   for (const data of stall.data) {
     for (const { name: table, columns } of tablesOf(blueprint, data)) {
       // Without an index, the column may be any other expiry, such as that of a license.

@@ -53,3 +53,21 @@ test("a ranker may sum the recent buckets itself", () => {
     end`;
   expect(blockingFindings("top-k", { jobs })).toEqual([]);
 });
+
+test("a store may merge its own buckets", () => {
+  const jobs = `sequenceDiagram
+    loop every 1m
+      Ranker->>Counts DB: write merged [mode=overwrite]
+      Ranker->>Counts DB: read merged
+      Ranker->>List store: read takedowns
+      Ranker->>List store: write topLists [mode=overwrite]
+    end`;
+  expect(blockingFindings("top-k", { jobs })).toEqual([]);
+});
+
+test.for([
+  ["1m", []],
+  ["2m", ["window-stands-still"]],
+] as const)("two timers of a minute and a ranker's %s add up", ([period, rules]) => {
+  expect(blockingFindings("top-k", [["every 20s", `every ${period}`]])).toEqual(rules);
+});

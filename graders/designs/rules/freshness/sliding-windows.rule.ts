@@ -1,14 +1,19 @@
 import type { Blueprint, Route } from "../../calculate/blueprint.ts";
-import { type Box, consumerOf, type Hop, isBatched, isLocal, stepOf } from "../../design/design.ts";
+import { consumerOf, type Hop, isBatched, isLocal, stepOf } from "../../design/design.ts";
 import { seconds } from "../../quantity/figures.ts";
+import { sum } from "../../quantity/score.ts";
 import type { SlidingWindow } from "../../task/timed-work.ts";
 import type { Diagnostic } from "../../text/diagnostic.ts";
 import type { Message } from "../../text/message.ts";
 import { type Finding, gate } from "../check.ts";
+import { accessOf } from "../flow/data-names.ts";
+import { missingSources } from "../flow/sources.ts";
 import { defineMessage, type Rule } from "../rule.ts";
 import { lateSources } from "./late-sources.rule.ts";
+import { lateSteps } from "./late-steps.rule.ts";
 import { bucketSeconds, hasUnmatchedBuckets } from "./time-buckets.ts";
-import { timerSeconds } from "./timer-delays.ts";
+import { significantPeriods, timerSeconds } from "./timer-delays.ts";
+import { periodsToReader } from "./window-delay.ts";
 
 interface Sums {
   readonly box: string;
@@ -39,17 +44,17 @@ const MESSAGES = {
   "window-stands-still": defineMessage({
     skill: "data-modeling",
     isOmission: true,
-    word: (p: Sums & { everySeconds: number | null }): Message => ({
-      what: `What this request returns is ${p.everySeconds === null ? "never computed" : `computed only every ${seconds(p.everySeconds)}`} from \`${p.data}\` in ${p.box}, but its window must move within ${seconds(p.limitSeconds)}.`,
-      hint: `Let a job \`read ${p.data}\` at least that often, and \`write\` the totals where the next step gets them.`,
+    word: (p: Sums & { periods: readonly number[] }): Message => ({
+      what: `What this request returns ${p.periods.length === 0 ? "is never computed from" : `can lag ${p.periods.map((it) => seconds(it)).join(" + ")} behind`} \`${p.data}\` in ${p.box}, but its window must move within ${seconds(p.limitSeconds)}.`,
+      hint: `Let a job \`read ${p.data}\`, and \`write\` the totals where the next step gets them. The periods of all timers on the way add up.`,
     }),
     headline: (p) => [
       "The window does not move in time",
       `The task allows ${seconds(p.limitSeconds)}.`,
     ],
     examples: [
-      { ...COUNTS, everySeconds: null },
-      { ...COUNTS, everySeconds: 3_600 },
+      { ...COUNTS, periods: [] },
+      { ...COUNTS, periods: [120, 180] },
     ],
   }),
   "window-not-checked": defineMessage({
@@ -86,16 +91,26 @@ function stuckWindows(blueprint: Blueprint, reader: Route): Finding[] {
       const params = { ...sums, bucketSeconds: width === Infinity ? null : width };
       findings.push(gate({ rule: "window-without-buckets", params }, write));
     }
-    const slower = blueprint.hops.map(timerSeconds).filter((it) => it > sums.limitSeconds);
-    const periods = [sums.limitSeconds, ...new Set(slower)].toSorted((a, b) => a - b);
-    const everySeconds = periods.find((it) => reachesReader(blueprint, window, it)) ?? null;
-    if (everySeconds === sums.limitSeconds || lateSources(blueprint, reader).length > 0) continue;
-    const timer = blueprint.hops.find((hop) => hop.everySeconds === everySeconds);
-    findings.push(
-      gate({ rule: "window-stands-still", params: { ...sums, everySeconds } }, timer ?? write),
-    );
+    const path = periodsToReader(blueprint, window);
+    const periods = significantPeriods(path ?? []);
+    const isInTime = path !== undefined && sum(periods) <= sums.limitSeconds;
+    if (isInTime || hasOtherCause(blueprint, window, reader)) continue;
+    const longest = Math.max(...periods);
+    const timer = blueprint.hops.find((hop) => hop.everySeconds === longest);
+    const params = { ...sums, periods };
+    findings.push(gate({ rule: "window-stands-still", params }, timer ?? write));
   }
   return findings;
+}
+
+/** Whether another rule already names the slow timer, or the job that lacks its input. */
+function hasOtherCause(blueprint: Blueprint, { data }: SlidingWindow, reader: Route): boolean {
+  const writers = blueprint.data(data).writtenBy.flatMap((id) => blueprint.route(id) ?? []);
+  return (
+    lateSources(blueprint, reader).length > 0 ||
+    writers.some((it) => lateSteps(blueprint, it).length > 0) ||
+    missingSources(blueprint).length > 0
+  );
 }
 
 function unclearWindows(blueprint: Blueprint): Diagnostic[] {
@@ -119,8 +134,7 @@ function unclearWindows(blueprint: Blueprint): Diagnostic[] {
 
 function sumsAt(blueprint: Blueprint, { length, within }: SlidingWindow, write: Hop): Sums {
   return {
-    box: write.to.name,
-    data: write.ownName ?? write.name,
+    ...accessOf(write),
     lengthSeconds: blueprint.value(length),
     limitSeconds: blueprint.value(within),
   };
@@ -168,42 +182,4 @@ function rereadsEvents(blueprint: Blueprint, { events, within }: SlidingWindow):
     (hop) =>
       hop.verb === "read" && hop.name === events && timerSeconds(hop) <= blueprint.value(within),
   );
-}
-
-/** Whether the events get to the window's reader without a job that has a longer period than this. */
-function reachesReader(blueprint: Blueprint, window: SlidingWindow, maxSeconds: number): boolean {
-  const sources = blueprint
-    .data(window.data)
-    .writtenBy.flatMap((id) => blueprint.route(id)?.hops ?? []);
-  const isStoring = ({ verb }: Hop): boolean => verb === "write" || verb === "send";
-  const stored = new Set(sources.filter(isStoring));
-  const holds = (box: Box): boolean => [...stored].some(({ to }) => to === box);
-  const getsEvents = (box: Box): boolean =>
-    box.capacity.role === "logic" && sources.some(({ to }) => to === box);
-  const takesSums = (hop: Hop): boolean => {
-    const { verb, from, to, name } = hop;
-    if (holds(from) || from.capacity.role === "broker") return true;
-    // A server that gets the events may keep them in its memory without a step.
-    if (isStoring(hop)) return getsEvents(from) && !isLocal(hop);
-    if (verb !== "read")
-      return (
-        holds(to) || (getsEvents(to) && !sources.some((it) => it.from === to && isStoring(it)))
-      );
-    // A replica or a view is filled without a step.
-    const isCopy =
-      blueprint.writersOf(to, name).size === 0 && blueprint.fallbackOf(hop) === undefined;
-    if (isCopy) return blueprint.data(name).loss !== "never" || name === window.events;
-    return [...stored].some((it) => it.to === to && it.name === name);
-  };
-  for (let known = -1; known < stored.size;) {
-    known = stored.size;
-    for (const { request, hops } of blueprint.routes) {
-      const timely = hops.filter((hop) => request !== undefined || timerSeconds(hop) <= maxSeconds);
-      const at = timely.findIndex(takesSums);
-      if (at >= 0 && request === window.readIn) return true;
-      if (at >= 0 && request === undefined)
-        for (const hop of timely.slice(at).filter(isStoring)) stored.add(hop);
-    }
-  }
-  return false;
 }

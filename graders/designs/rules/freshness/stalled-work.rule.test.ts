@@ -45,6 +45,17 @@ test.for<[string, string, string[]]>([
     job("30s", "Matcher->>Geo index: read positions", EXPIRE),
     [],
   ],
+  [
+    "shares its diagram with a daily job",
+    `${job("5s", FIND, CLAIM, ROUTE, PUSH)}\nloop every 1d\n${EXPIRE}\nend`,
+    [],
+  ],
+  ["only archives", job("1d", FIND, "Matcher->>Lake: write history", EXPIRE), []],
+  [
+    "has two halves of a minute each",
+    both(job("1m", FIND, EXPIRE), job("1m", PENDING, CLAIM, ROUTE, PUSH)),
+    ["job-too-seldom"],
+  ],
   ["runs seldom", job("1000s", FIND, CLAIM, ROUTE, PUSH), ["job-too-seldom"]],
   ["frees drivers hourly", job("1h", FIND, EXPIRE), ["job-too-seldom"]],
   ["reads no deadline", job("1s", PENDING, CLAIM, ROUTE, PUSH), ["job-misses-deadline-column"]],
@@ -54,7 +65,7 @@ test.for<[string, string, string[]]>([
     ["job-stops-short"],
   ],
 ])("a job that %s", ([, jobs, rules]) => {
-  const boxes = "| box | kind |\n|-|-|\n| Retry queue | queue |";
+  const boxes = "| box | kind |\n|-|-|\n| Retry queue | queue |\n| Lake | warehouse |";
   expect(blockingFindings("uber", { boxes, jobs })).toEqual(rules);
 });
 
@@ -87,6 +98,10 @@ test.for([
   [
     "a delayed message",
     `${QUEUED}\n${OFFER}\nMatcher->>Timers: send [ack=stored]\nTimers-)Matcher: deliver [ack=after]\n${OFFER}`,
+  ],
+  [
+    "a message to the consumer's own queue",
+    `${QUEUED.replaceAll("Kafka", "Timers")}\n${OFFER}\nMatcher->>Timers: send [ack=stored]`,
   ],
   ["a workflow", `${QUEUED.replaceAll("Kafka", "Temporal")}\n${OFFER}`],
 ] as const)("beside %s, a job may be slow", ([, steps]) => {

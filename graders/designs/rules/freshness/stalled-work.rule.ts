@@ -1,11 +1,13 @@
 import type { Blueprint, Route } from "../../calculate/blueprint.ts";
 import { ancestorsOf, consumerOf, type Hop } from "../../design/design.ts";
 import { seconds } from "../../quantity/figures.ts";
+import { sum } from "../../quantity/score.ts";
 import { hasFact } from "../../task/products.ts";
 import type { Stall } from "../../task/timed-work.ts";
 import type { Diagnostic } from "../../text/diagnostic.ts";
 import type { Message } from "../../text/message.ts";
 import { type Finding, gate } from "../check.ts";
+import { ownNameOf } from "../flow/data-names.ts";
 import { defineMessage, type Rule } from "../rule.ts";
 import {
   finishes,
@@ -15,7 +17,7 @@ import {
   resumingJobs,
   unreadDeadline,
 } from "./resuming-jobs.ts";
-import { timerSeconds, ttlSecondsOf } from "./timer-delays.ts";
+import { significantPeriods, timerSeconds, ttlSecondsOf } from "./timer-delays.ts";
 
 /** `when` and `must` are clauses from the task's definition. */
 type Duty = Pick<Stall, "when" | "must"> & { readonly box: string };
@@ -39,7 +41,7 @@ const MESSAGES = {
     word: (p: Duty & { everySeconds: number; limitSeconds: number }): Message => ({
       what: `If ${p.when}, ${p.box} takes up to ${seconds(p.everySeconds)} to ${p.must}, but the task allows ${seconds(p.limitSeconds)}.`,
       why: "Work that stalls just after one run of the job has to wait for the next.",
-      hint: `Run the job in \`loop every ${p.limitSeconds}s\`, or more often.`,
+      hint: `Run the job in \`loop every ${p.limitSeconds}s\`, or more often. The periods of jobs that work in turn add up.`,
     }),
     headline: (p) => [
       "A job comes too late",
@@ -112,9 +114,8 @@ function judgeStall(
 ): Finding | "resumed" | "unclear" {
   const jobs = resumingJobs(blueprint, stall, request);
   // A job that finishes the request has its steps in both.
-  const own = request.hops.filter(
-    ({ line }) => !jobs.some(({ hops }) => hops.some((it) => it.line === line)),
-  );
+  const jobLines = new Set(jobs.flatMap(({ hops }) => hops.map(({ line }) => line)));
+  const own = request.hops.filter(({ line }) => !jobLines.has(line));
   const steps = own.filter(({ name }) => stall.data.includes(name));
   const last = steps.at(-1);
   if (last === undefined || hasDurableTimer(blueprint, stall, own)) return "resumed";
@@ -124,7 +125,10 @@ function judgeStall(
       ? gate({ rule: "work-never-resumed", params: duty }, last)
       : jobFinding(blueprint, stall, request, jobs);
   if (finding === undefined) return "resumed";
-  if (own.some(({ to }) => hasFact(to, "workflowEngine"))) return "unclear";
+  // A consumer's message to its own queue may be a delayed one.
+  const isToItself = (hop: Hop): boolean =>
+    hop.verb === "send" && hop.to === consumerOf(hop)?.from && !own.some((it) => it.parent === hop);
+  if (own.some((hop) => hasFact(hop.to, "workflowEngine") || isToItself(hop))) return "unclear";
   // A consumer may wait for the answer before it acknowledges. A job then only tidies up, unless it does the work itself.
   if (
     !own.some(survivesCrash) ||
@@ -184,31 +188,29 @@ function jobFinding(
   jobs: readonly Route[],
 ): Finding | undefined {
   const limitSeconds = blueprint.value(stall.within);
-  const periodOf = (job: Route): number => periodSecondsOf(blueprint, job);
-  const finishing = jobs.filter((job) => finishes(blueprint, stall, request, job));
-  const [main] = (finishing.length > 0 ? finishing : jobs).toSorted(
-    (a, b) => periodOf(a) - periodOf(b),
-  );
-  const timely = jobs.filter((job) => periodOf(job) <= limitSeconds);
-  const unread = unreadDeadline(blueprint, stall, timely);
+  const periods = new Map(jobs.map((job) => [job, periodSecondsOf(blueprint, job)]));
+  const periodOf = (job: Route): number => periods.get(job) ?? 0;
+  const quickestFirst = jobs.toSorted((a, b) => periodOf(a) - periodOf(b));
+  const finisher = quickestFirst.find((job) => finishes(blueprint, stall, request, job));
+  const main = finisher ?? quickestFirst[0];
+  if (main === undefined) return undefined;
   // One job may expire the work, and another repeat it.
   const finder =
-    unread && jobs.find((job) => unreadDeadline(blueprint, stall, [job]) === undefined);
-  const job = finder ?? main;
-  const first = job?.hops[0];
-  if (job === undefined || first === undefined) return undefined;
+    [main, ...quickestFirst].find((job) => !unreadDeadline(blueprint, stall, job)) ?? main;
+  const worksAlone = finder === main || finishes(blueprint, stall, request, finder);
+  const chain = worksAlone ? [finder] : [finder, main];
+  const [first] = chain.reduce((a, b) => (periodOf(b) > periodOf(a) ? b : a)).hops;
+  if (first === undefined) return undefined;
   const duty = { when: stall.when, must: stall.must, box: first.from.name };
-  const everySeconds = periodOf(job);
+  const everySeconds = sum(significantPeriods(chain.map(periodOf)));
   if (everySeconds > limitSeconds)
     return gate({ rule: "job-too-seldom", params: { ...duty, everySeconds, limitSeconds } }, first);
+  const unread = unreadDeadline(blueprint, stall, finder);
   if (unread !== undefined) {
-    const data = blueprint.hops.find(({ name }) => name === unread.data)?.ownName ?? unread.data;
-    return gate(
-      { rule: "job-misses-deadline-column", params: { ...duty, ...unread, data } },
-      first,
-    );
+    const params = { ...duty, ...unread, data: ownNameOf(blueprint, unread.data) };
+    return gate({ rule: "job-misses-deadline-column", params }, first);
   }
-  if (finishing.length > 0) return undefined;
+  if (finisher !== undefined) return undefined;
   const params = { ...duty, step: stall.repeats.at(-1) ?? "" };
-  return gate({ rule: "job-stops-short", params }, job.hops.at(-1) ?? first);
+  return gate({ rule: "job-stops-short", params }, main.hops.at(-1) ?? first);
 }
