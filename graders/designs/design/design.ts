@@ -89,7 +89,7 @@ export interface Hop {
   readonly isAfterTimeout?: boolean;
   /** Whether it is in a `loop until …`, as for a client that resends until it is answered. */
   readonly isRepeated?: boolean;
-  /** Whether it is a push that its client replies to. */
+  /** Whether it is a push or an asynchronous call that gets a reply. */
   readonly isAnswered?: boolean;
   readonly lanes: readonly Lane[];
   /** The period of its timer, poll or batch. */

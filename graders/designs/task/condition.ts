@@ -37,6 +37,8 @@ export const StepCondition = z.strictObject({
       "actedOn",
       "redelivered",
       "deleting",
+      "storing",
+      "unconfirmed",
       "isolated",
       "unapproved",
       "acknowledged",

@@ -1,6 +1,7 @@
 import type { Blueprint, Route } from "../../calculate/blueprint.ts";
 import { placementOf } from "../../calculate/placement-of.ts";
 import { ancestorsOf, type Box, type Hop, isLocal } from "../../design/design.ts";
+import { isId } from "../../sheet/tables/column-kinds.ts";
 import type { Total } from "../../task/data-flow.ts";
 import { includesName } from "../../text/names.ts";
 import type { Message } from "../../text/message.ts";
@@ -59,5 +60,9 @@ function sharesRows(blueprint: Blueprint, write: Hop, { column }: Total): boolea
   if (placement?.roles.has(column) !== true) return false;
   const key = placement.table.columns.filter(({ isKey }) => isKey);
   if (key.some(({ name }) => includesName(name, "offset"))) return false;
+  const ids = placement.entity.columns.filter(isId).map(({ name }) => placement.roles.get(name));
+  const hasOnlyIds = key.length > 0 && key.every((it) => ids.includes(it));
+  // A script can compute the total inside its store.
+  if (hasOnlyIds && write.attributes.guard !== "atomic") return true;
   return key.length === 1 || write.attributes.key === "offset";
 }

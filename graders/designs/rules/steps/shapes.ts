@@ -16,6 +16,7 @@ import {
 } from "../../design/design.ts";
 import type { Condition, StepCondition } from "../../task/condition.ts";
 import { isAmongKinds } from "../../task/capacities.ts";
+import { hasFact } from "../../task/products.ts";
 
 /* Evaluates the parts of a task's conditions that depend only on boxes and arrows. */
 
@@ -36,6 +37,8 @@ const WAYS: Readonly<Record<string, (hop: Hop, route: Route) => boolean>> = {
     hop.isDelete === true ||
     (hop.attributes.mode === "update" &&
       hops.some((it) => it !== hop && stepOf(it) === stepOf(hop))),
+  storing: ({ verb, isDelete }) => verb === "write" && isDelete !== true,
+  unconfirmed: isUnconfirmed,
   isolated: (hop, { task, hops }) =>
     task === undefined ||
     hop.to.kind === "worker" ||
@@ -49,6 +52,19 @@ const WAYS: Readonly<Record<string, (hop: Hop, route: Route) => boolean>> = {
         verb === "deliver" && from.kind === "queue" && attributes.ack !== "before",
     ),
 };
+
+/** Whether a server starts a step without waiting, and gets neither a reply nor a callback. */
+function isUnconfirmed(hop: Hop, { hops }: Route): boolean {
+  const { from, to, isHandOff, isAnswered, attributes } = hop;
+  if (!isHandOff || isAnswered === true || attributes.ack === "stored") return false;
+  if (
+    capacityOf(from).role !== "logic" ||
+    hasFact(from, "workflowEngine") ||
+    hasFact(from, "checkpoints")
+  )
+    return false;
+  return !hops.slice(hops.indexOf(hop)).some((it) => it.from === to);
+}
 
 /** Whether a call acts on another provider's response before a client, a stored rule or a server has checked it. */
 function isUnapproved(call: Hop, { hops }: Route): boolean {
