@@ -28,7 +28,7 @@ const SWEEPS = [
   "cli/dev/released-grades/released-grades.test.ts",
   "cli/scrambled-messages.test.ts",
   "graders/compat/format-2/stored-grades.test.ts",
-  "graders/designs/authoring/verify/{check-walk-through,passing-edits,planted-mistakes,verify-system}.test.ts",
+  "graders/designs/authoring/verify/{check-walk-through,passing-edits,planted-mistakes,surviving-mutants,verify-system}.test.ts",
   "graders/designs/review/{advice/advice,advice/review,agenda/wrong-designs,api-credit}.test.ts",
   "graders/designs/review/{compare/compare-designs,points/lead-estimates}.test.ts",
   "graders/designs/review/verdict/{our-designs,question-count}.test.ts",

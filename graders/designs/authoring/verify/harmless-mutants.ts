@@ -1,71 +1,61 @@
 import type { Blueprint } from "../../calculate/blueprint.ts";
-import { isAfterFailure } from "../../design/branches.ts";
-import { type Hop, isCacheRead, rootOf } from "../../design/design.ts";
+import { consumerOf, type Hop } from "../../design/design.ts";
+import { isDatabase } from "../../rules/tables/keyed-reads.ts";
+import { isId, isTime } from "../../sheet/tables/column-kinds.ts";
+import type { Entity } from "../../task/system.ts";
+import { NOT_REQUIRED } from "./excuses/not-required.ts";
+import { SAME_DESIGN } from "./excuses/same-design.ts";
+import { SECOND_DEFENSE } from "./excuses/second-defense.ts";
 import type { Mutant } from "./mutants.ts";
+import { lookupsAt, namedColumns, stepsOn } from "./named-columns.ts";
 
-/** A kind of change to a step that breaks no guarantee of the task. */
-interface Excuse {
-  readonly why: string;
-  /** The kinds of mutants that it covers. By default, all. */
-  readonly kinds?: readonly Mutant["kind"][];
-  readonly fits: (hop: Hop, blueprint: Blueprint) => boolean;
-}
+const STEP_EXCUSES = [...SAME_DESIGN, ...NOT_REQUIRED, ...SECOND_DEFENSE];
 
-const EXCUSES: readonly Excuse[] = [
-  {
-    why: "the notation implies the step: a delivery, an outbox before a relay, or a cache fill",
-    kinds: ["drop", "no-wait"],
-    fits: (hop, blueprint) =>
-      hop.verb === "deliver" ||
-      (hop.verb === "write" && hop.name === "outbox") ||
-      (hop.branch === "miss" && blueprint.isFill(hop)),
-  },
-  {
-    why: "a design without this cache only needs more machines",
-    kinds: ["drop"],
-    fits: (hop, blueprint) => isCacheRead(hop) && blueprint.fallbackOf(hop) === "read",
-  },
-  {
-    why: "the task asks nothing of this third party",
-    fits: ({ verb, to }) => verb === "pass" && to.kind === "external",
-  },
-  {
-    why: "the step only handles a failure",
-    fits: (hop, { hops }) => isAfterFailure(hop, hops),
-  },
-  {
-    why: "a client's call is the same request, whether or not the client waits",
-    kinds: ["no-wait"],
-    fits: ({ from }) => from.kind === "client",
-  },
-  {
-    why: "the task allows this data to be lost",
-    kinds: ["no-wait", "early-reply"],
-    fits: ({ name, attributes }, blueprint) =>
-      blueprint.task.data[name]?.loss === "harmless" && attributes.guard === undefined,
-  },
-  {
-    why: "the timer's next run repeats a write that was lost",
-    kinds: ["no-wait"],
-    fits: (hop) => rootOf(hop).everySeconds !== undefined && hop.attributes.guard === undefined,
-  },
-];
-
-/** Why a mutant of this design is harmless, or undefined if it may break a guarantee. */
-export function excuseFor(blueprint: Blueprint, mutant: Mutant): string | undefined {
-  const { kind, line, part } = mutant;
-  if (kind === "column" || kind === "index") return excuseForTable(blueprint, mutant);
-  const steps = blueprint.hops.filter(
-    (hop) => hop.line === line && (part ?? hop.part) === hop.part,
-  );
-  if (steps.length === 0) return undefined;
-  return EXCUSES.find(
-    ({ kinds, fits }) =>
-      (kinds?.includes(kind) ?? true) && steps.every((hop) => fits(hop, blueprint)),
+/** Why a mutant of a step or a timer is harmless, or undefined if it may break a guarantee. */
+export function excuseForStep(blueprint: Blueprint, mutant: Mutant): string | undefined {
+  // A split takes the first write out of its transaction.
+  const { kind, line, name = kind, part = kind === "split" ? 0 : undefined } = mutant;
+  const isChanged = (hop: Hop): boolean =>
+    hop.timerLine === line || (hop.line === line && (part ?? hop.part) === hop.part);
+  const route = blueprint.routes.find(({ hops }) => hops.some(isChanged));
+  if (route === undefined) return undefined;
+  const steps = route.hops.filter(isChanged);
+  if (kind === "no-timer" && route.task?.isInternal === true && steps[0] === route.hops[0])
+    return "the request then starts as soon as it is due";
+  return STEP_EXCUSES.find(
+    ({ covers, fits }) =>
+      (covers?.includes(name) ?? true) && steps.every((hop) => fits(hop, route, blueprint)),
   )?.why;
 }
 
-function excuseForTable({ task }: Blueprint, { name }: Mutant): string | undefined {
-  const isNamed = name === undefined || JSON.stringify(task).includes(`"${name}"`);
-  return isNamed ? undefined : "no requirement of the task names the column";
+/** Why a table can do without an index or a unique key, or undefined if a step may need it. */
+export function excuseForKey(
+  blueprint: Blueprint,
+  entity: Entity,
+  { kind, name = "" }: Mutant,
+): string | undefined {
+  if (kind === "unique" && !namedColumns(blueprint, entity).has(name))
+    return "no step relies on this unique key";
+  if (kind !== "index") return undefined;
+  // A timer finds its rows by a status or a time. A consumer is told their IDs.
+  const findsDueRows =
+    entity.indexes?.some(
+      (it) => it[0] === name && it.some((column) => isTime({ name: column })),
+    ) === true ||
+    isTime({ name }) ||
+    name === "status" ||
+    name === "state";
+  const mayUseIndex = (hop: Hop): boolean => {
+    if (hop.verb !== "read" && hop.isDelete !== true) return false;
+    const lookups = lookupsAt(blueprint, hop);
+    if (hop.parent === undefined) return findsDueRows;
+    if (findsDueRows && !isId({ name }) && consumerOf(hop) !== undefined) return false;
+    return (
+      hop.to.kind !== "cache" &&
+      (!isDatabase(hop) || lookups.length === 0 || lookups.some(({ by }) => by.includes(name)))
+    );
+  };
+  return stepsOn(blueprint, entity).some(mayUseIndex)
+    ? undefined
+    : "no step searches a database by this index";
 }

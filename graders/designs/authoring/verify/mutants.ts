@@ -3,10 +3,10 @@ import { arrowOf, type Edit, oneLineEdits } from "./one-line-edits.ts";
 
 /** A design with one thing deleted, delayed or weakened. */
 export interface Mutant extends Omit<Edit, "kind"> {
-  readonly kind: Edit["kind"] | "job" | "timer" | "no-timer" | "column" | "index";
+  readonly kind: Edit["kind"] | "job" | "timer" | "no-timer" | "column" | "index" | "unique";
   /** Which step of the line's transaction is changed. Undefined for the whole line. */
   readonly part?: number;
-  /** The attribute that is weakened, or the column that is deleted. */
+  /** The attribute that is weakened, the column that is deleted, or the first column of an index. */
   readonly name?: string;
 }
 
@@ -29,21 +29,26 @@ const REORDERINGS: ReadonlySet<Edit["kind"]> = new Set(["no-wait", "early-reply"
 
 const OPERATION = /^(?:read|write|delete|send|call|relay|deliver|push|hold|work)\b/;
 const BLOCK_START = /^\s*(?:loop|opt|alt|par|critical|break|rect)\b/;
-const TABLE = /^- (\w+)\((.*)\)$/;
+const TABLE = /^- ([^(]+)\((.*)\)$/;
 
 /** Generates the mutants of a design file, whose tables are written as `- name(column, index (column))`. */
 export function mutantsOf(text: string): Mutant[] {
   const lines = text.split(/\r?\n/);
-  const mutants: Mutant[] = oneLineEdits(text).filter(({ kind }) => REORDERINGS.has(kind));
+  const reorderings = oneLineEdits(text).filter(({ kind }) => REORDERINGS.has(kind));
+  const mutants: Mutant[] = [];
   let section = "";
   for (const [at, line] of lines.entries()) {
     if (line.startsWith("## ")) section = line.slice("## ".length).trim();
     const isJob = section === "Background jobs";
     if (section === "Data model") mutants.push(...tableMutants(lines, at));
     if (section === "Requests" || isJob)
-      mutants.push(...stepMutants(lines, at, isJob), ...timerMutants(lines, at, isJob));
+      mutants.push(
+        ...reorderings.filter((it) => it.line === at + 1),
+        ...stepMutants(lines, at, isJob),
+        ...timerMutants(lines, at, isJob),
+      );
   }
-  return mutants.toSorted((a, b) => a.line - b.line);
+  return mutants;
 }
 
 /** Deletes each step of a line, and weakens each of its attributes. */
@@ -54,7 +59,7 @@ function stepMutants(lines: readonly string[], at: number, isJob: boolean): Muta
   const { parts, comment } = parseMessage(arrow.label);
   const mutants: Mutant[] = [];
   for (const [part, { words, pairs = [] }] of parts.entries()) {
-    const step = `\`${words || "[]"}\` from ${arrow.from} to ${arrow.to}`;
+    const step = `${words === "" ? "the call" : `\`${words}\``} from ${arrow.from} to ${arrow.to}`;
     const rest = withMessage(written, () => ({ comment, parts: parts.toSpliced(part, 1) }));
     if (isJob || OPERATION.test(words)) {
       const edit = replacing(lines, at, parts.length > 1 ? rest : "");
@@ -115,7 +120,12 @@ function tableMutants(lines: readonly string[], at: number): Mutant[] {
     const [name = "", key] = item.split(" ");
     if (item.startsWith("index (")) {
       const change = `\`${table}\` has no \`${item}\``;
-      mutants.push({ ...withItems(items.toSpliced(place, 1)), kind: "index", change });
+      mutants.push({
+        ...withItems(items.toSpliced(place, 1)),
+        kind: "index",
+        name: item.split(/\W+/)[1] ?? "",
+        change,
+      });
       continue;
     }
     const others = items.filter((it) => !it.split(/\W+/).includes(name));
@@ -123,7 +133,7 @@ function tableMutants(lines: readonly string[], at: number): Mutant[] {
     mutants.push({ ...withItems(others), kind: "column", name, change });
     if (key !== "unique" && key !== "index") continue;
     const edit = withItems(items.with(place, name));
-    mutants.push({ ...edit, kind: "index", name, change: `\`${table}.${name}\` loses \`${key}\`` });
+    mutants.push({ ...edit, kind: key, name, change: `\`${table}.${name}\` loses \`${key}\`` });
   }
   return mutants;
 }

@@ -3,17 +3,18 @@ import type { Finding } from "../../../model/finding.ts";
 import type { SheetFormat } from "../../review/verdict/sheet-format.ts";
 import { subjectFor } from "../../review/verdict/subject-for.ts";
 import { assumptionValues } from "../../task/assumption-values.ts";
+import { DefinitionText } from "../../task/definition-text.ts";
 import type { DesignTask } from "../../task/design-parts.ts";
 import { editionForNewSheets } from "../../task/editions/task-in-edition.ts";
-import { ANSWER_FILE, folderOf } from "../../task/read-definition-file.ts";
+import { ANSWER_FILE, folderOf, readDefinitionFile } from "../../task/read-definition-file.ts";
 import type { System } from "../../task/system.ts";
 import type { Formats } from "./formats.ts";
-import { mutateAnswer, survives } from "./surviving-mutants.ts";
+import { fateOf, mutateAnswer } from "./surviving-mutants.ts";
 
 const FIX =
   "If such a design breaks a promise of your task, state that promise in the definition, such as with mustFollow, once, contested, order or waitsFor. If it is sound, there is nothing to do.";
 
-/** Advice for a coach: a remark on each mutant of the answer that keeps all points. */
+/** Advice for a coach: a remark on each mutant of the answer that still passes. */
 export function passingEdits(
   file: string,
   system: System,
@@ -23,12 +24,15 @@ export function passingEdits(
 ): Finding[] {
   const edition = editionForNewSheets(task, format);
   const subject = subjectFor(system, task, assumptionValues(system), format, edition);
-  const survivors = mutateAnswer(subject, formats).filter(survives);
-  return survivors.map(({ kind, line, change }) => ({
+  const survivors = mutateAnswer(subject, formats).filter(
+    (it) => it.excuse === undefined && fateOf(it) === "survives",
+  );
+  const definition = new DefinitionText(readDefinitionFile(file));
+  return survivors.map(({ entity, line, change }) => ({
     check: "edits",
     // The definition states the tables.
-    ...(kind === "column" || kind === "index"
-      ? { file, line: 1 }
+    ...(entity !== undefined
+      ? { file, line: definition.lineOf(["entities", entity]) }
       : { file: join(folderOf(file), ANSWER_FILE), line }),
     message: `The answer still passes if ${change}.`,
     fix: FIX,

@@ -7,18 +7,21 @@ import { modelAnswer } from "../../sheet/model-answer.ts";
 import { createVariant } from "../../task/variant.ts";
 import { blueprintOf, type DesignSheet, withSizes } from "./design-file.ts";
 import type { Formats } from "./formats.ts";
-import { excuseFor } from "./harmless-mutants.ts";
+import { excuseForKey, excuseForStep } from "./harmless-mutants.ts";
 import { type Mutant, mutantsOf } from "./mutants.ts";
+import { namedColumns } from "./named-columns.ts";
 
 /** A mutant of a task's answer. */
 export interface AnswerMutant extends Mutant {
+  /** The ID of the entity whose table is changed. */
+  readonly entity: string | undefined;
   /** Why mutants of its kind break no guarantee, if that is so. */
   readonly excuse: string | undefined;
   /** Grades the mutant, with enough machines for its load. */
   readonly grade: () => WorksheetReport;
 }
 
-/** Mutates the steps of a task's answer, and its tables, whose lines follow those of `answer.md`. */
+/** Mutates the steps of a task's answer, its indexes, and the columns that a step or the task names. */
 export function mutateAnswer(subject: Subject, formats: Formats): AnswerMutant[] {
   const { system, task, edition } = subject;
   const variant = createVariant(system);
@@ -29,21 +32,39 @@ export function mutateAnswer(subject: Subject, formats: Formats): AnswerMutant[]
     const { design = NO_DESIGN, slots } = parseDesignFile(text);
     return { ...model, design, slots: new Map([...model.slots, ...slots]) };
   };
-  const answer = [task.answer, "## Data model", "```", modelAnswer(system).dataModel, "```"].join(
-    "\n",
-  );
+  const beforeTables = [...task.answer.split("\n"), "## Data model", "```"];
+  const answer = [...beforeTables, modelAnswer(system).dataModel, "```"].join("\n");
   const blueprint = blueprintOf(subject, sheetOf(answer));
   const options = { hints: false, threshold: PASS_MARK_PERCENT, edition: edition.number };
-  return mutantsOf(answer).map((mutant) => ({
-    ...mutant,
-    excuse: excuseFor(blueprint, mutant),
-    grade: () => formats.grade(system, withSizes(subject, sheetOf(mutant.text)), options),
-  }));
+  const mutants: AnswerMutant[] = [];
+  for (const mutant of mutantsOf(answer)) {
+    const { kind, line, name = "", text } = mutant;
+    const entity = system.entities[line - beforeTables.length - 1];
+    if (kind === "column" && (entity === undefined || !namedColumns(blueprint, entity).has(name)))
+      continue;
+    mutants.push({
+      ...mutant,
+      entity: entity?.id,
+      excuse:
+        entity === undefined
+          ? excuseForStep(blueprint, mutant)
+          : excuseForKey(blueprint, entity, mutant),
+      grade: () => formats.grade(system, withSizes(subject, sheetOf(text)), options),
+    });
+  }
+  return mutants;
 }
 
-/** Whether a mutant has no excuse, and kata neither fails it, asks about it nor takes points for it. */
-export function survives({ excuse, grade }: AnswerMutant): boolean {
-  if (excuse !== undefined) return false;
-  const { reached, total } = grade();
-  return reached && total.points === total.of;
+/** What becomes of a mutant. One that is `questioned` cannot pass before its author answers a question. */
+export type Fate = "excused" | "unreadable" | "killed" | "questioned" | "survives";
+
+/** Grades a mutant. A mutant that only loses points survives. */
+export function fateOf({ excuse, grade }: AnswerMutant): Fate {
+  const { reached, design } = grade();
+  if (design === undefined || design.problems.length > 0) return "unreadable";
+  if (reached) return excuse === undefined ? "survives" : "excused";
+  const findings = design.checks.flatMap(({ faults }) => faults);
+  return findings.some(({ isGate, isQuestion }) => isGate && isQuestion !== true)
+    ? "killed"
+    : "questioned";
 }

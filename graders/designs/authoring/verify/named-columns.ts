@@ -1,0 +1,80 @@
+import type { Blueprint } from "../../calculate/blueprint.ts";
+import type { Hop } from "../../design/design.ts";
+import { isTime } from "../../sheet/tables/column-kinds.ts";
+import { tableName } from "../../sheet/tables/match-entities.ts";
+import type { Lookup } from "../../task/lookup.ts";
+import type { Entity } from "../../task/system.ts";
+import { purposeOf } from "../../text/field-purpose.ts";
+
+/** The steps that read or write an entity's table. */
+export function stepsOn(blueprint: Blueprint, entity: Entity): Hop[] {
+  return blueprint.hops.filter(
+    ({ name }) =>
+      (blueprint.data(name).entity ?? name) === entity.id ||
+      (!blueprint.data(name).isListed && name === tableName(entity)),
+  );
+}
+
+/** The task's lookups that describe a step. */
+export function lookupsAt(blueprint: Blueprint, hop: Hop): Lookup[] {
+  return (blueprint.task.lookups ?? []).filter(
+    (it) => it.data === hop.name && it.in.some((id) => blueprint.route(id)?.hops.includes(hop)),
+  );
+}
+
+/** The columns of one table that a step's attribute or a fact of the task relies on. */
+export function namedColumns(blueprint: Blueprint, entity: Entity): Set<string> {
+  const names = stepsOn(blueprint, entity).flatMap((hop) => [
+    ...namedByAttributes(hop, entity),
+    ...namedByTask(blueprint, hop, entity),
+  ]);
+  // A consumer may keep its offset in a table of its own.
+  if (blueprint.hops.some(({ attributes }) => attributes.key === "offset")) names.push("offset");
+  return new Set(entity.columns.map(({ name }) => name).filter((it) => names.includes(it)));
+}
+
+function namedByAttributes({ attributes }: Hop, { columns }: Entity): (string | undefined)[] {
+  const { column, guard, key, state } = attributes;
+  const names = [column];
+  if (guard === "state" || state !== undefined) names.push("status", "state");
+  if (guard === "version") names.push("version");
+  for (const it of columns) {
+    const isKey =
+      it.key === "unique" || [it.name, ...it.synonyms].some((name) => purposeOf(name) === "key");
+    if (isKey && (key !== undefined || guard === "unique")) names.push(it.name);
+  }
+  return names;
+}
+
+function namedByTask(blueprint: Blueprint, hop: Hop, entity: Entity): (string | undefined)[] {
+  const {
+    requests,
+    questions,
+    retiredQuestions,
+    dataFlow = {},
+    rangeReads = [],
+    windows = [],
+    stalls = [],
+  } = blueprint.task;
+  const { totals = [], serverValues = [], rankings = [] } = dataFlow;
+  const ranges = rangeReads.filter(({ data }) => data.includes(hop.name)).map(({ by }) => by);
+  const isReadByTime =
+    ranges.includes("time") ||
+    [...windows, ...stalls].flatMap(({ data }) => data).includes(hop.name);
+  const indexed = entity.indexes?.flat() ?? [];
+  const names: (string | undefined)[] = [];
+  for (const it of entity.columns) {
+    const isKeyed = it.key !== undefined || indexed.includes(it.name);
+    if (it.holds !== undefined || (isReadByTime && isKeyed && isTime(it))) names.push(it.name);
+    if (ranges.includes("place") && it.key === "index") names.push(it.name);
+  }
+  for (const { by, order, returns } of lookupsAt(blueprint, hop)) names.push(by[0], order, returns);
+  for (const { compares } of Object.values(requests)) names.push(compares?.[hop.name]?.[0]);
+  for (const { data, column } of [...totals, ...serverValues])
+    if (data === hop.name) names.push(column);
+  for (const { of, by } of rankings) if (of === hop.name) names.push(by);
+  const options = Object.values({ ...questions, ...retiredQuestions }).flatMap((it) => it.options);
+  for (const condition of options.flatMap(({ needs }) => needs).flatMap(({ anyOf }) => anyOf))
+    if ("field" in condition && condition.of === entity.id) names.push(condition.field);
+  return names;
+}

@@ -1,0 +1,148 @@
+import { describe, expect, test } from "vitest";
+import { answerMutants } from "../../../fixtures/answer-mutants.ts";
+import { matrixRows } from "../../../fixtures/matrix.ts";
+import { fateOf } from "./surviving-mutants.ts";
+
+/** Each breaks a guarantee, and had all points in the third edition. */
+const HARMFUL = {
+  uber: [
+    "Ask the next driver: `loop every 1s` of Matcher takes 1000 times as long",
+    "Ask the next driver: `read assignments` from Matcher to Trips DB is deleted",
+    "Ask the next driver: `read sessions` from Matcher to Sessions is deleted",
+    "Ask the next driver: the call from Matcher to Socket servers is deleted",
+    "Ask the next driver: the call from Matcher to Socket servers has `route=any`",
+    "Ask the next driver: `push` from Socket servers to Driver is deleted",
+    "listen: `write sessions` from Socket servers to Sessions is deleted",
+    "book: `read sessions` from Matcher to Sessions is deleted",
+    "book: `push` from Socket servers to Driver is deleted",
+    "`drivers` has no column `status`",
+    "accept: `write assignments + write trips` is split into two transactions",
+    "finish: `write trips + write assignments + write outbox` is split into two transactions",
+    "`payments` has no column `status`",
+    "`positions` has no column `cell`",
+  ],
+  twitter: [
+    "post: `write attempts` from Tweet service to Tweets DB is deleted",
+    "post: `write attempts` from Tweet service to Tweets DB has `key=none`",
+    "post: Tweet service does not wait for `write attempts`",
+    "`attempts` has no column `clientId`",
+    "post: `write celebrityTweets` from Fan-out to Feed cache is deleted",
+    "feed: `read celebrityTweets` from Feed service to Feed cache is deleted",
+    "post: Fan-out does not wait for `write celebrityTweets`",
+  ],
+  "online-auction": [
+    "`auctions` has no `index (status, endsAt)`",
+    "`auctions` has no column `status`",
+    "`auctions` has no column `priceMinor`",
+    "bid: `write auctions + write bids` is split into two transactions",
+    "bid: the steps in `loop every 1s` of Stream servers run at once",
+  ],
+  "top-k": [
+    "view: `send` from Playback to View log has `route=any`",
+    "Publish the lists: the call from Ranker to Counter is deleted",
+    "Publish the lists: the call from Ranker to Counter has `route=any`",
+    "Move the windows: `loop every 1m` of Counter takes 1000 times as long",
+    "Move the windows: the job `loop every 1m` of Counter is deleted",
+    "Move the windows: `read counts` from Counter to Counts DB is deleted",
+    "Move the windows: `write counts` from Counter to Counter is deleted",
+    "`counts` has no column `startsAt`",
+    "view: `write counts` from Counter to Counts DB has `mode=overwrite`",
+    "`offsets` has no column `offset`",
+  ],
+};
+
+/** These can break a guarantee, and still pass. */
+const KNOWN_GAPS = {
+  uber: [
+    "finish: `deliver` from Kafka to Payment worker is deleted",
+    "Ask the next driver: `read trips` from Matcher to Trips DB is deleted",
+    "Ask the next driver: `read trips` from Matcher to Trips DB has `state=done`",
+    "`drivers` has no column `driverID`",
+  ],
+  twitter: [
+    "post: `deliver` from Kafka to Fan-out is deleted",
+    "`feedEntries` has no column `userID`",
+  ],
+  whatsapp: [
+    "send: Chat servers does not wait for `delete inbox`",
+    "send: `delete inbox` from Chat servers to Inbox DB is deleted",
+    "sync: `read messages` from API servers to Messages DB is deleted",
+  ],
+  netflix: ["upload: Studio does not wait for `write originals`"],
+  "url-shortener": [
+    "redirect: `write links` from Web servers to Redis is deleted",
+    "redirect: `write links` from Web servers to Redis has `ttl=forever`",
+    "`clicks` has no column `total`",
+  ],
+  "top-k": [
+    "Roll up hours and days: `loop every 1h` of Counter takes 1000 times as long",
+    "Roll up hours and days: the job `loop every 1h` of Counter is deleted",
+    "Roll up hours and days: `read counts` from Counter to Counts DB is deleted",
+    "Roll up hours and days: Counter does not wait for `write counts`",
+    "Roll up hours and days: `write counts` from Counter to Counts DB is deleted",
+    "`counts` has no column `videoID`",
+    "`counts` has no column `views`",
+  ],
+  "online-auction": [],
+  "online-judge": [
+    "`submissions` has no column `submissionID`",
+    "`submissions` has no `index (contestID, userID)`",
+    "`standings` has no column `score`",
+    "`standings` has no column `version`",
+  ],
+  "doc-assistant": [
+    "ask: `write actions` from Assistant to Chat DB has `state=done`",
+    "`chunks.docID` loses `index`",
+    "`chunks` has no column `version`",
+    "`chunks` has no column `readers`",
+    "`usage` has no column `messageID`",
+  ],
+};
+
+/** These pass because a sound design can have the same drawing, such as one with the user's groups in a token. */
+const AMBIGUOUS: Record<string, string[]> = {
+  uber: [
+    "book: `deliver` from Kafka to Matcher is deleted",
+    "Ask the next driver: `read positions` from Matcher to Geo index is deleted",
+  ],
+  netflix: ["upload: `write pieces` from Transcoder to Catalog DB is deleted"],
+  "online-judge": ["submit: `write submissions` from Judges to Main DB has `guard=check`"],
+  "doc-assistant": [
+    "ask: `read groups` from Assistant to Documents DB is deleted",
+    "ask: `read permissions` from Assistant to Documents DB is deleted",
+    "ask: `write actions` from Assistant to Chat DB is deleted",
+    "ingest: `write permissions` from Ingest service to Documents DB is deleted",
+    "act: `read actions` from Assistant to Chat DB is deleted",
+  ],
+};
+
+describe.each(Object.entries(HARMFUL))("%s", (slug, titles) => {
+  const mutants = answerMutants(slug);
+
+  test.each(titles)("fails without a question if %s", (title) => {
+    const found = mutants.filter((it) => it.title === title);
+    expect(found.map((it) => [it.excuse, fateOf(it)])).toEqual([[undefined, "killed"]]);
+  });
+});
+
+const { "online-judge": judgeGaps, ...otherGaps } = KNOWN_GAPS;
+
+test.each(
+  matrixRows<[string, string[]]>({
+    always: [["online-judge", judgeGaps]],
+    others: Object.entries(otherGaps),
+  }),
+)("only the known mutants of %s survive", (slug, gaps) => {
+  const survivors = answerMutants(slug).filter((it) => fateOf(it) === "survives");
+  expect(survivors.map(({ title }) => title).toSorted()).toEqual(
+    [...gaps, ...(AMBIGUOUS[slug] ?? [])].toSorted(),
+  );
+});
+
+test.each([
+  ["listen: `hold` from Load balancer to Socket servers is deleted", "unreadable"],
+  ["`trips` has no column `customerID`", "questioned"],
+  ["`customers.email` loses `unique`", "excused"],
+])("it is no kill if %s", (title, fate) => {
+  expect(fateOf(answerMutants("uber").find((it) => it.title === title)!)).toBe(fate);
+});
