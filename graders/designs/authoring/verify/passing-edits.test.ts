@@ -19,7 +19,7 @@ test("an edit is listed only once the definition no longer checks it", () => {
       design,
       formatOf(task),
       FORMATS,
-    ).some(({ line }) => task.answer.split("\n")[line - 1]!.includes("call [key=row"));
+    ).some(({ line }) => task.answer.split("\n")[line - 1]?.includes("call [key=row"));
   expect(listsCall(task)).toBe(false);
   expect(listsCall({ ...task, provider: { ...task.provider!, once: undefined } })).toBe(true);
 });
@@ -40,10 +40,14 @@ test("a table's mutant points to its entity", () => {
 test.each([
   ["CRLF", { design: { ...TASK, answer: TASK.answer.replaceAll("\n", "\r\n") } }],
   ["the first edition", { design: { ...TASK, edition: 1 } }],
-  ["no tables", { entities: [], design: { ...TASK, edition: 1, lookups: [], questions: {} } }],
 ])("a task with %s gets advice at the right line", (_, changes) => {
   const { line } = adviceFor({ ...SHORTENER, ...changes }).find(({ message }) =>
     message.includes("to Redis has `ttl=forever`"),
   )!;
   expect(TASK.answer.split("\n")[line - 1]).toContain("write links [ttl=1m]");
+});
+
+test("a task without tables gets no advice on them", () => {
+  const advice = adviceFor({ ...SHORTENER, entities: [] });
+  expect(advice.filter(({ file }) => file.endsWith(".json"))).toEqual([]);
 });

@@ -6,6 +6,7 @@ import { gradeEdited } from "../../../fixtures/design-sheet.ts";
 const MISSING = ["attribute-without-column"];
 const CLAIM = "guard=state] only if the driver";
 const CLOSED = "leaderID, status, version, index (status, endsAt)";
+const NO_NAMED_COLUMN: [string, string] = [", column=status", ""];
 const NO_OFFSET: [string, string] = ["partition pk, offset", "partition pk"];
 const ADDS: [string, string] = ["mode=overwrite, guard=version", "mode=add, key=row"];
 
@@ -130,7 +131,9 @@ test.for<WriteCase>([
     [],
   ],
 ])("%s", ([, slug, edits, expected]) => {
-  expect(writeFindings(slug, edits)).toEqual(expected);
+  expect(writeFindings(slug, slug === "uber" ? [NO_NAMED_COLUMN, ...edits] : edits)).toEqual(
+    expected,
+  );
 });
 
 test.for([

@@ -36,7 +36,7 @@ test.for([
 ] as const)("an offer that only a TTL of %s ends", ([ttl, isLate]) => {
   const findings = blockingFindings("uber", [
     lock(ttl),
-    ["write assignments [guard=state] the next driver", "write trips [guard=state]"],
+    ["write assignments [guard=state, column=status] the next driver", "write trips [guard=state]"],
   ]);
   expect(findings.includes("claim-expires-late")).toBe(isLate);
 });
