@@ -92,6 +92,18 @@ test.for<Case>([
     [["Judges->>Judges: work", "Judges->>API: work"]],
     ["known-flaw"],
   ],
+  [
+    "nobody waits for a check",
+    "doc-assistant",
+    [toolAfter("Assistant-)Indexer: [] log")],
+    ["known-flaw"],
+  ],
+  [
+    "the user is only told",
+    "doc-assistant",
+    [toolAfter("Assistant->>Gateway: [] tell\nGateway-)Client: push")],
+    ["known-flaw"],
+  ],
   ["a model's output calls a tool", "doc-assistant", [toolAfter("")], ["known-flaw"]],
 ])("fails from the fourth edition: %s", ([, slug, edits, rules]) => {
   expect(blockingFindings(slug, edits)).toEqual(rules);
@@ -132,6 +144,11 @@ test.for<[string, string, Edit[]]>([
     [["alt []", "Fan-out->>Tweet cache: write authorTweets\nalt []"]],
   ],
   ["results reveal no secret", "online-judge", [["samples, limits", "hiddenTestResults, limits"]]],
+  [
+    "the user replies to a prompt",
+    "doc-assistant",
+    [toolAfter("Assistant->>Client: push [] may I?\nClient-->>Assistant: yes")],
+  ],
   ["a list has two names", "twitter", [["read celebrityTweets", "read vipPosts"]]],
   [
     "a column marks the public tests",

@@ -72,10 +72,12 @@ function isUnapproved(call: Hop, { hops }: Route): boolean {
   const proposedAt = earlier.findLastIndex(
     ({ verb, name }) => verb === "call" && name !== call.name,
   );
+  const forwarding = [call, ...earlier.filter(({ verb }) => verb === "push")].flatMap(ancestorsOf);
   const mayApprove = (hop: Hop): boolean =>
     hop.from.kind === "client" ||
+    hop.isAnswered === true ||
     (hop.verb === "read" && !hops.some((it) => stepOf(it) === `write ${hop.name}`)) ||
-    (hop.verb === "pass" && !ancestorsOf(call).includes(hop));
+    (hop.verb === "pass" && !hop.isHandOff && !forwarding.includes(hop));
   return proposedAt >= 0 && !earlier.slice(proposedAt).some(mayApprove);
 }
 
