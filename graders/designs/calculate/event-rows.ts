@@ -5,6 +5,17 @@ const COUNTER = /(?:^n|num|cnt|count|counter|total|sum|value|hit|visit|view|clic
 /** Key columns that split a counter, and cannot tell two events apart. */
 const COUNTER_PART = /(?:minute|hour|day|date|month|bucket|shard|slot)$/i;
 
+const known = new WeakMap<Blueprint, readonly Hop[]>();
+
+/** The writes whose events are spread by their own IDs. Cached, since the load of every step depends on them. */
+export function spreadEventWrites(blueprint: Blueprint): readonly Hop[] {
+  const writes =
+    known.get(blueprint) ??
+    blueprint.hops.filter((hop) => eventRowsOf(blueprint, hop) === "spread");
+  known.set(blueprint, writes);
+  return writes;
+}
+
 /**
  * Where the rows of one key go, if a write adds a row for each event instead of raising the task's counter. Its table
  * then has no count, and allows many rows for what is counted. Undefined for any other write.

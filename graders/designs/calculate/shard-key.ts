@@ -2,7 +2,7 @@ import { type Box, type Hop, spreadsByItself, stepOf } from "../design/design.ts
 import type { Blueprint } from "./blueprint.ts";
 import { generalKindOf } from "../task/capacities.ts";
 import { mayKnowKey } from "./known-keys.ts";
-import { eventRowsOf } from "./event-rows.ts";
+import { spreadEventWrites } from "./event-rows.ts";
 
 /** What a box's shard key does to one kind of data. */
 export interface Spread {
@@ -16,17 +16,10 @@ export function spreadOf(blueprint: Blueprint, box: Box, name: string): Spread |
   const key = blueprint.design.partitions.get(box)?.byData.get(name);
   if (key === undefined) return undefined;
   // Events that are partitioned by their own IDs can only be counted on all shards.
-  if (
-    blueprint.hops.some(
-      (hop) => hop.to === box && hop.name === name && eventRowsOf(blueprint, hop) === "spread",
-    )
-  ) {
+  if (spreadEventWrites(blueprint).some((hop) => hop.to === box && hop.name === name)) {
     const requests = Object.keys(blueprint.task.requests);
-    return {
-      key: "id",
-      hotShare: 0,
-      scatters: requests.filter((id) => readsOf(blueprint, id, box, name).length > 0),
-    };
+    const scatters = requests.filter((id) => readsOf(blueprint, id, box, name).length > 0);
+    return { key: "id", hotShare: 0, scatters };
   }
   // A key that the task does not list is `time`, which sends all new rows to one shard.
   const { shardKeys } = blueprint.data(name);

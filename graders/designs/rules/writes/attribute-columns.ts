@@ -48,10 +48,13 @@ export function assumedColumns(blueprint: Blueprint, name: Name): Diagnostic[] {
 
 function readingsOf(blueprint: Blueprint, name: Name): Finding[] {
   const readings: Finding[] = [];
+  // Rows that are deleted when they are done need no status.
+  const deletes = name === "state" ? blueprint.hops.filter(({ isDelete }) => isDelete) : [];
   for (const route of blueprint.routes) {
     for (const hop of route.hops) {
       const attribute = `${name}=${hop.attributes[name]}`;
       if (!needsColumn(attribute) || !isKeptInRow(blueprint, route, hop, attribute)) continue;
+      if (deletes.some((it) => it.name === hop.name && it.to === hop.to)) continue;
       const reading = readingAt(blueprint, route, hop, attribute);
       if (reading !== undefined) readings.push(gate(reading, hop));
     }
@@ -69,11 +72,7 @@ function isKeptInRow(
   const { mode, ttl, guard, column = "" } = hop.attributes;
   const { once, loss } = blueprint.data(hop.name);
   if (isLocal(hop) || hop.isDelete === true || hop.name === "outbox") return false;
-  if (attribute === "state=pending")
-    return (
-      isDatabase(hop) &&
-      !blueprint.hops.some((it) => it.isDelete === true && it.name === hop.name && it.to === hop.to)
-    );
+  if (attribute === "state=pending") return isDatabase(hop);
   if (hop.verb !== "write" || BUILT_IN_VERSION.test(column)) return false;
   if (attribute.startsWith("key") && hasFact(hop.from, "checkpoints")) return false;
   const writes = hops.filter(({ verb }) => verb === "write");
