@@ -61,7 +61,7 @@ export type Fate = "excused" | "unreadable" | "killed" | "questioned" | "survive
 /** Grades a mutant. A mutant that only loses points survives. */
 export function fateOf({ excuse, grade }: AnswerMutant): Fate {
   const { reached, design } = grade();
-  if (design === undefined || design.problems.length > 0) return "unreadable";
+  if (design?.problems.length !== 0) return "unreadable";
   if (reached) return excuse === undefined ? "survives" : "excused";
   const findings = design.checks.flatMap(({ faults }) => faults);
   return findings.some(({ isGate, isQuestion }) => isGate && isQuestion !== true)
