@@ -18,50 +18,43 @@ export type PolicyTopic = keyof typeof POLICY_TOPICS;
 const BACKOFF: Policy = { retries: "3", backoff: "1s" };
 const SHED: Policy = { ...BACKOFF, shed: "250ms" };
 
-/* Each event has passing and failing choices. They are worded neutrally, so as not to reveal which pass. */
+/*
+ * Each event has passing and failing choices. They are worded neutrally, so as not to reveal which pass. Each backoff
+ * names its first wait, which decides a reconnect or a failover.
+ */
 const CHOICES = {
-  backoff: { values: BACKOFF, meaning: "Clients retry with exponential backoff and jitter" },
+  backoff: { values: BACKOFF, meaning: "Clients retry within a second, then back off" },
   none: {
     values: { retries: "0" },
     meaning: "Clients do not retry, and servers take on every request",
   },
-  shed: { values: SHED, meaning: "Clients retry with backoff, and busy boxes refuse new calls" },
+  shed: {
+    values: SHED,
+    meaning: "Clients back off from 1 second, and busy boxes refuse new calls",
+  },
   atOnce: { values: { retries: "3" }, meaning: "Clients retry at once" },
   budget: {
     values: { ...BACKOFF, budget: "10%" },
-    meaning: "Clients retry with backoff, but only once for every ten requests",
+    meaning: "Clients back off from 1 second, but only once for every ten requests",
   },
   breaker: {
     values: { ...BACKOFF, breaker: "5s" },
-    meaning: "Clients retry with backoff, and servers stop calling a box that keeps failing",
+    meaning: "Clients back off from 1 second, and servers stop calling a box that keeps failing",
   },
   coalesce: {
     values: { ...BACKOFF, coalesce: "yes" },
-    meaning: "Clients retry with backoff, and misses for the same key share one fetch",
+    meaning: "Clients back off from 1 second, and misses for the same key share one fetch",
   },
   patient: {
     values: { retries: "3", backoff: "30s" },
-    meaning: "Clients wait a random time of up to 30 seconds before they try again",
-  },
-  patientShed: {
-    values: { ...SHED, backoff: "30s" },
-    meaning: "Clients wait up to 30 seconds before they try again, and busy boxes refuse new calls",
-  },
-} satisfies Record<string, PolicyChoice>;
-
-/** When all devices reconnect at once, the first wait decides, so the word "backoff" must not hide a short wait. */
-const RECONNECT_CHOICES: typeof CHOICES = {
-  ...CHOICES,
-  backoff: {
-    values: BACKOFF,
-    meaning: "All clients retry within one second, and only then wait longer",
-  },
-  patient: {
-    ...CHOICES.patient,
     meaning:
       "Clients retry with exponential backoff and jitter, and wait up to 30 seconds at first",
   },
-};
+  patientShed: {
+    values: { ...SHED, backoff: "30s" },
+    meaning: "Clients back off from 30 seconds, and busy boxes refuse new calls",
+  },
+} satisfies Record<string, PolicyChoice>;
 
 const FOR_EVENT: Readonly<Record<IncidentEvent, readonly (keyof typeof CHOICES)[]>> = {
   spike: ["backoff", "none", "shed", "atOnce", "budget"],
@@ -99,8 +92,7 @@ export function choicesFor(topic: PolicyTopic, events: readonly IncidentEvent[])
   if (topic === "queues") return [...QUEUE_CHOICES];
   if (topic === "quota") return [...QUOTA_CHOICES];
   const names: readonly string[] = events.flatMap((event) => FOR_EVENT[event]);
-  const choices = events.includes("reconnect") ? RECONNECT_CHOICES : CHOICES;
-  return Object.entries(choices).flatMap(([name, choice]) => (names.includes(name) ? choice : []));
+  return Object.entries(CHOICES).flatMap(([name, choice]) => (names.includes(name) ? choice : []));
 }
 
 export function isSettled(topic: PolicyTopic, policy: Policy): boolean {
