@@ -1,17 +1,22 @@
-import type { Hop } from "../design/design.ts";
+import { type Hop, isBatched, stepOf } from "../design/design.ts";
 import type { Blueprint } from "./blueprint.ts";
 
-const COUNTER = /(?:^n|num|cnt|count|counter|total|sum|value|hit|visit|view|click)s?$/i;
+const COUNTER =
+  /^(?:total|hits|visits|views|clicks)|(?:^n|num|amount|cnt|count|counter|total|sum|value|hit|visit|view|click)s?$/i;
 /** Key columns that split a counter, and cannot tell two events apart. */
 const COUNTER_PART = /(?:minute|hour|day|date|month|bucket|shard|slot)$/i;
 
 const known = new WeakMap<Blueprint, readonly Hop[]>();
 
-/** The writes whose events are spread by their own IDs. Cached, since the load of every step depends on them. */
+/** The writes that avoid a hot key only through their events' own IDs. Cached, since every step's load depends on them. */
 export function spreadEventWrites(blueprint: Blueprint): readonly Hop[] {
+  const isHot = (hop: Hop): boolean =>
+    !isBatched(hop) &&
+    hop.attributes.route !== "salted" &&
+    blueprint.task.hotKeys.some(({ step }) => step === stepOf(hop));
   const writes =
     known.get(blueprint) ??
-    blueprint.hops.filter((hop) => eventRowsOf(blueprint, hop) === "spread");
+    blueprint.hops.filter((hop) => eventRowsOf(blueprint, hop) === "spread" && isHot(hop));
   known.set(blueprint, writes);
   return writes;
 }
@@ -38,7 +43,11 @@ export function eventRowsOf(
     main.entity.columns.some((it) => it.key !== "pk" && roles.get(it.name)?.isPrimary === false) ||
     table.columns.some((it) => COUNTER.test(it.name));
   const primary = table.columns.filter(({ isPrimary }) => isPrimary);
-  const isCounterKey = primary.every((it) => counted.includes(it) || COUNTER_PART.test(it.name));
+  const isCounterPart = (column: string): boolean =>
+    counted.some((it) => it?.name === column) || COUNTER_PART.test(column);
+  const isCounterKey =
+    primary.every((it) => isCounterPart(it.name)) ||
+    table.keys.some(({ kind, columns }) => kind === "unique" && columns.every(isCounterPart));
   if (hasCount || counted.includes(undefined) || isCounterKey) return undefined;
   const stated = partitions.get(to)?.keys;
   const hasOwnId = !primary.some((it) => counted.includes(it));

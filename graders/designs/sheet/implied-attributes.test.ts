@@ -16,6 +16,8 @@ test.each([
   ["id pk, request_key unique", "", []],
   ["request_key pk", "", []],
   ["id pk, request_key", "", ["ask-attribute"]],
+  ["id pk, ride_idempotency_key unique", "", []],
+  ["id pk, payment_idempotency_key unique", "", ["ask-attribute"]],
   ["id pk, client_device_id unique", "", ["ask-attribute"]],
   ["id pk, request_key unique", "[key=fresh]", ["written-twice"]],
 ])("the retry of a write to rides(%s) %s", (columns, attributes, rules) => {
@@ -38,8 +40,13 @@ test.each([
 
 test.each([
   ["302 Location", []],
+  ["302 Location, Cache-Control: no-cache, no-store, max-age=0", []],
   ["301 Location, Cache-Control: no-store", []],
   ["302 Location, Cache-Control: max-age=86400", [fails("stale-client")]],
+  ["301 Location, 404 Cache-Control: no-store", [asksFor("browser")]],
+  ["302 Location, 404 (Cache-Control: max-age=3600)", [asksFor("browser")]],
+  ["302 Location, cached for a day", [asksFor("browser")]],
+  ["302 Location, Expires in a day", [asksFor("browser")]],
   ["Location", [asksFor("browser")]],
 ])("the API's `%s` says how long a browser keeps the response", (response, findings) => {
   const edits: [string, string][] = [
@@ -82,3 +89,43 @@ test.each([
     expect(findingsIn(verdict, "question.status").map(({ rule }) => rule)).toEqual(rules);
   },
 );
+
+function rulesOf(slug: string, ...edits: [string, string][]) {
+  const { checks } = gradeEdited(slug, { edits }, QUICK).design!;
+  return checks.flatMap(({ faults }) => faults.map(({ rule }) => rule));
+}
+
+test("a unique column does not overrule a client that sends a new key with each retry", () => {
+  expect(
+    rulesOf("uber", [" [key=caller]", ""], ["Gateway: book", "Gateway: book [key=fresh]"]),
+  ).toEqual(["ask-attribute"]);
+});
+
+test("a poll of socket servers is no open connection", () => {
+  expect(
+    rulesOf("uber", ["hold [] a WebSocket", "poll"], ["servers: hold", "servers: poll"]),
+  ).toContain("confirm-step");
+});
+
+test.each([
+  ["code uuid pk", fails("id-too-long")],
+  ["id uuid pk, code unique", asksFor("id")],
+])("where the short code of urls(%s) comes from", (columns, finding) => {
+  const dataModel = `urls(${columns}, long_url, user_id, expires_at)\nclicks(code pk, count)`;
+  const shorten = "Owner->>Web servers: go [spread=dns]\nWeb servers->>URL store: write links";
+  const { design } = gradeChanged("url-shortener", { dataModel, requests: { shorten } }, QUICK);
+  expect(design!.checks.flatMap(({ id }) => findingsIn(design!, id))).toMatchObject([finding]);
+});
+
+test.each([
+  ["150ms", []],
+  ["2s", ["ask-task-question"]],
+])("the policy's timeout of %s as the deadline for a slow shard", (timeout, rules) => {
+  expect(
+    rulesOf(
+      "search-engine",
+      ["policy: ", `policy: timeout=${timeout}, `],
+      ["slow=hedge, timeout=150ms, ", ""],
+    ),
+  ).toEqual(rules);
+});

@@ -1,4 +1,5 @@
 import {
+  ancestorsOf,
   type DesignNote,
   type Hop,
   isCacheRead,
@@ -10,6 +11,12 @@ import type { WrittenEntity } from "../design/written-entity.ts";
 import type { AttributeName } from "../task/attributes.ts";
 import type { DesignTask } from "../task/design-parts.ts";
 import { isLookalike, purposeOf } from "../text/field-purpose.ts";
+import { nameWords } from "../text/names.ts";
+
+/** How the name of a request's own idempotency key begins, unlike `payment_idempotency_key` in a table of trips. */
+const KEY_WORD = /^(?:idem|dedup|nonce|once|req|client|retry)/;
+const CACHE_DIRECTIVE = /no-store|no-cache|max-age=(\d+)(?=$|, |[;)}"])/im;
+const ABOUT_CACHING = /(?<!no-)cach(?!e-control)|max-age(?!=0)|\b(?:expires|keeps?|kept|ttl)\b/i;
 
 /** An attribute of a step that another part of the sheet states, with the words that do so. */
 interface Implied {
@@ -43,8 +50,12 @@ function fromTables(
     const [main] = model.placements.get(entity) ?? [];
     if (hop === undefined || main === undefined || main.field !== undefined) continue;
     const { table } = main;
-    const [key, id] = [idempotencyKeyOf(table), uuidKeyOf(table)];
-    if (key !== undefined && !statesKey && once !== undefined && writtenBy.includes(request))
+    const isDenied = ancestorsOf(hop).some(({ attributes }) =>
+      ["fresh", "none"].includes(attributes.key ?? ""),
+    );
+    const key = statesKey || isDenied ? undefined : idempotencyKeyOf(table);
+    const id = uuidKeyOf(table);
+    if (key !== undefined && once !== undefined && writtenBy.includes(request))
       implied.push({ hop, name: "key", value: "caller", written: `${table.name}.${key} unique` });
     if (
       id !== undefined &&
@@ -56,15 +67,21 @@ function fromTables(
   return implied;
 }
 
-function idempotencyKeyOf({ columns }: WrittenEntity): string | undefined {
-  return columns.find(
+function idempotencyKeyOf({ name: table, columns }: WrittenEntity): string | undefined {
+  const keys = columns.filter(
     ({ name, isUnique }) => isUnique && purposeOf(name) === "key" && !isLookalike(name),
-  )?.name;
+  );
+  const isOwn = ([word = ""]: readonly string[]): boolean =>
+    KEY_WORD.test(word) || nameWords(table).includes(word);
+  return keys.find(({ name }) => isOwn(nameWords(name)))?.name;
 }
 
+/** A UUID beside another unique column, such as a short code, says nothing about where that column comes from. */
 function uuidKeyOf({ columns }: WrittenEntity): string | undefined {
-  const [key, ...others] = columns.filter(({ isPrimary }) => isPrimary);
-  return others.length === 0 && /uuid/i.test(key?.type ?? "") ? key?.name : undefined;
+  const [key, ...others] = columns.filter(
+    (it) => it.isPrimary || (it.isUnique && purposeOf(it.name) !== "key"),
+  );
+  return key?.isPrimary && others.length === 0 && /uuid/i.test(key.type) ? key.name : undefined;
 }
 
 /** How long a browser keeps the response. It keeps no temporary redirect, unless a header says so. */
@@ -78,10 +95,10 @@ function fromApi(
   if (hop === undefined || hop.attributes.browser !== undefined) return [];
   if (maxAge === undefined || !hops.some(isCacheRead)) return [];
   const text = operations.get(operation)?.all ?? "";
-  const mayBeKept = /max-age|expires:|\b30[18]\b/i.test(text);
-  const [written, seconds = "0"] =
-    /no-store|no-cache/i.exec(text) ??
-    (mayBeKept ? /max-age=(\d+)(?=$|, |[;)}"])/im : /\b30[237]\b/).exec(text) ??
-    [];
-  return written === undefined ? [] : [{ hop, name: "browser", value: `${seconds}s`, written }];
+  const [success = ""] = text.split(/(?<!=)\b[45]\d\d\b/);
+  const temporary = /\b30[18]\b/.test(text) ? null : /\b30[237]\b/.exec(text);
+  const [written, seconds = "0"] = CACHE_DIRECTIVE.exec(success) ?? temporary ?? [];
+  // Anything else about caching may contradict this reading.
+  if (written === undefined || ABOUT_CACHING.test(text.replace(written, ""))) return [];
+  return [{ hop, name: "browser", value: `${seconds}s`, written }];
 }

@@ -18,6 +18,7 @@ const redirectWith = (step: string) => `Visitor->>Load balancer: go [browser=0s]
 test.each([
   ["clicks", "hotKey", fails("hot-key-writes", { box: "URL store" })],
   ["click_count", "hotKey", fails("hot-key-writes", { box: "URL store" })],
+  ["max_clicks", "request.redirect", asks("ask-stand-in")],
   ["title", "request.redirect", asks("ask-stand-in")],
 ])("a write to a table with the column %s is judged at %s", (column, check, finding) => {
   const requests = {
@@ -34,6 +35,8 @@ test.each([
   ["click_id pk, code, clicked_at", "click_id", []],
   ["id pk, code, clicked_at", "code", [fails("hot-key-inserts")]],
   ["code pk, clicked_at pk", "code", [fails("hot-key-inserts")]],
+  ["id pk, code unique, tally", "id", [fails("hot-key-writes")]],
+  ["id pk, code, clicks_so_far", "id", [fails("hot-key-writes")]],
   ["id pk, code, count", "id", [fails("hot-key-writes")]],
 ])("the hot key of clicks(%s), partitioned by %s", (columns, key, findings) => {
   const verdict = judge("url-shortener", {
@@ -43,6 +46,22 @@ test.each([
   });
   expect(findingsIn(verdict, "hotKey")).toMatchObject(findings);
   expect(verdict.missedGates).not.toContain("exact");
+});
+
+test.each([
+  ["Clicks DB: write clicks", true],
+  [
+    "Kafka: send\nKafka-)Click worker: deliver\nloop every 10s\nClick worker->>Clicks DB: write clicks\nend",
+    false,
+  ],
+])("after %j, the clicks are counted on all shards: %s", (steps, isScattered) => {
+  const { checks } = judge("url-shortener", {
+    dataModel: `${URLS})\nclicks(id pk, code index, clicked_at)`,
+    boxes: "| Clicks DB | kv | | 20 | 3 | id |",
+    requests: { redirect: redirectWith(steps) },
+  });
+  const rules = checks.flatMap(({ faults }) => faults.map(({ rule }) => rule));
+  expect(rules.includes("read-of-all-shards")).toBe(isScattered);
 });
 
 function judgeFeed(steps: string) {

@@ -5,6 +5,9 @@ import type { Assignment } from "../../task/assignment.ts";
 import { isId, isTime } from "../tables/column-kinds.ts";
 import { dataFit, NAME_FIT } from "./name-fit.ts";
 
+/** A limit or a switch, such as `max_clicks`, does not hold the data that it is named after. */
+const SETTING = /^(?:max|min|is|has|track|allow|enable|show|hide)[_A-Z]/;
+
 /**
  * Finds data that the author keeps in a column of another table, such as `urls.clicks`. Where a request needs that data
  * and has no other use for the table, its step becomes a step on the data. Lists each reading.
@@ -30,7 +33,9 @@ export function matchColumnData(
     for (const hop of path.hops.filter(isSpare)) {
       const [main] = model.placements.get(data[hop.name]?.entity ?? "") ?? [];
       if (main === undefined) continue;
-      const values = main.table.columns.filter((it) => !isId(it) && !isTime(it));
+      const values = main.table.columns.filter(
+        (it) => !isId(it) && !isTime(it) && !SETTING.test(it.name),
+      );
       for (const id of undrawn.filter((it) => lacks(`${hop.verb} ${it}`))) {
         const column = values.find(({ name }) => dataFit(assignment, id, name) > NAME_FIT.none);
         if (column === undefined) continue;
