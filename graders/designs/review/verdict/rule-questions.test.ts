@@ -30,6 +30,11 @@ test("one answer covers all consumers, and the question names each", () => {
 
 test("one answer covers the guards of the same data in one store", () => {
   const guard = "write assignments [guard=state]";
-  const questions = questionsWithout("uber", guard, guard, guard);
+  const questions = questionsWithout(
+    "uber",
+    guard,
+    guard,
+    "write assignments [guard=state, column=status]",
+  );
   expect(questions.map(({ lines }) => lines.length)).toEqual([3]);
 });
