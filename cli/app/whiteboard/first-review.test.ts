@@ -134,10 +134,15 @@ test("the question about an unused box also leads to Trace", () => {
   expect(textOf(".review-fixing")).toContain("Add a step that uses Edge.");
 });
 
-test("a counter that is only a column is told the clicks that make it count", () => {
+test("a counter that is only a column is accepted", () => {
   review(firstDesign("API->>DB: write urls"));
+  expect(textOf(".review-card")).toContain("What spreads");
+});
+
+test("a design without a counter is told how to trace one", () => {
+  review(firstDesign(""));
   click("Trace it");
-  expect(textOf(".review-fixing")).toMatch(/stops short.*not a column.*click a database.*“write”/);
+  expect(textOf(".review-fixing")).toMatch(/stops short.*click a store.*“write”.*If it is a column/);
   click(box("DB"));
   fill("Name of the data", "counter");
   click("Add", "write counter in DB", "Check again");
