@@ -3,6 +3,7 @@ import { gradeChanged } from "../../fixtures/design-sheet.ts";
 import { fails, findingsIn } from "../../fixtures/findings.ts";
 import { judgeToy, type Toy, toySheet } from "../../fixtures/toy-design.ts";
 import { withEdits } from "../design/open-question.ts";
+import { messageOf } from "../review/wording/word.ts";
 import { CAPACITIES } from "../task/capacities.ts";
 
 const SERVER_DOLLARS = CAPACITIES.worker.dollarsPerMonth!;
@@ -51,6 +52,13 @@ test("over the budget, the costliest box is overloaded at the largest size that 
       note: { rule: "at-budget-limit", params: { budgetDollars: limitDollars } },
     },
   ]);
+});
+
+test("a box at the budget's limit is not told to grow", () => {
+  const hintAt = (toy: Toy) =>
+    messageOf(judgeToy(toy).checks.find(({ id }) => id === "peak")!.faults[0]!).hint;
+  expect(hintAt(busy(60, "Worker | worker | 9"))).toContain("more machines");
+  expect(hintAt(busy(2000))).not.toContain("more machines");
 });
 
 test("stating a larger size buys no pass, and takes nothing from the other boxes", () => {

@@ -13,6 +13,8 @@ export interface Message {
   readonly why?: string | undefined;
   /** A hint at the fix. */
   readonly hint?: string | undefined;
+  /** For a note that rules out the hint of its finding: the hint to show instead. */
+  readonly hintInstead?: string;
   readonly lesson?: Lesson | undefined;
   /** What to type, click or ask. This is the only part that differs between front ends. */
   readonly action?: Readonly<Partial<Record<Face, string | undefined>>> | undefined;

@@ -3,8 +3,10 @@ import type { Face, Message } from "../../text/message.ts";
 import { CATALOG } from "./catalog.ts";
 
 /** The message of a diagnostic, for display only. Logic must use its `rule` and `params` instead. */
-export function messageOf({ rule, params, ownParams = params }: Diagnostic): Message {
-  return (CATALOG[rule] as (params: unknown) => Message)(ownParams);
+export function messageOf({ rule, params, ownParams = params, note }: Diagnostic): Message {
+  const message = (CATALOG[rule] as (params: unknown) => Message)(ownParams);
+  const hint = note && messageOf(note).hintInstead;
+  return hint === undefined ? message : { ...message, hint };
 }
 
 /** The text that says what happens and why it matters. It is the same in every front end. */

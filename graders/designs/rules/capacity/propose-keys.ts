@@ -2,7 +2,6 @@ import type { Blueprint } from "../../calculate/blueprint.ts";
 import { keyedData } from "../../calculate/shard-key.ts";
 import type { Choice } from "../../design/choice.ts";
 import type { Box } from "../../design/design.ts";
-import { isSameKey } from "../../design/is-same-key.ts";
 import { keyColumns } from "../../sheet/tables/key-columns.ts";
 import type { Message } from "../../text/message.ts";
 import { listText } from "../../text/phrases.ts";
@@ -20,11 +19,13 @@ export const KEY_PROPOSAL_MESSAGES = {
   }),
 };
 
-/** The partition key of one table, in the user's names. */
+/** The partition key of one table. */
 interface TableKey {
   readonly box: Box;
   readonly table: string;
+  /** The task's name for the key. A column's name, such as `id`, could be read as another key. */
   readonly key: string;
+  readonly column: string;
 }
 
 /** One question for the partition keys of all these stores. Its first answer is a proposal, and the others change one key. */
@@ -34,7 +35,7 @@ export function proposeKeys(blueprint: Blueprint, boxes: readonly Box[]): Findin
     keyedData(blueprint, box).map((name) => possibleKeys(blueprint, box, name)),
   );
   const proposal = tables.flatMap((keys) => keys.slice(0, 1));
-  const choices = [choiceOf(proposal, "kata's proposal")];
+  const choices = [choiceOf(proposal, " (proposed)")];
   for (const [at, keys] of tables.entries())
     for (const other of keys.slice(1)) choices.push(choiceOf(proposal.with(at, other), ""));
   const params = { boxes: boxes.map(({ name }) => name) };
@@ -56,22 +57,22 @@ function possibleKeys(blueprint: Blueprint, box: Box, name: string): TableKey[] 
   const ranked = Object.keys(shardKeys)
     .toSorted()
     .map((key) => {
-      const column = columns.find((it) => it.key === key)?.column;
-      if (column === undefined) return { key, rank: 2 };
-      // A column such as `id` could be read as another key, so only its spelling of this key is used.
-      const written = isSameKey(column, key) ? column : key;
-      return { key: written, rank: column === primaryKey?.columns[0] ? 0 : 1 };
+      // Two keys can stand for one column, which then names only one of them.
+      const own = columns.find((it) => it.key === key);
+      const isNamed = columns.findLast((it) => it.column === own?.column) === own;
+      if (own === undefined || !isNamed) return { box, table, key, column: key, rank: 2 };
+      return { box, table, ...own, rank: own.column === primaryKey?.columns[0] ? 0 : 1 };
     });
-  return ranked.toSorted((a, b) => a.rank - b.rank).map(({ key }) => ({ box, table, key }));
+  return ranked.toSorted((a, b) => a.rank - b.rank);
 }
 
-function choiceOf(keys: readonly TableKey[], meaning: string): Choice {
-  const clauses = (some: readonly TableKey[]): string =>
-    some.map(({ table, key }) => `${table} by ${key}`).join(", ");
+function choiceOf(keys: readonly TableKey[], remark: string): Choice {
+  const clauses = (some: readonly TableKey[], name: "key" | "column"): string =>
+    some.map((it) => `${it.table} by ${it[name]}`).join(", ");
   const edits = [...new Set(keys.map(({ box }) => box))].map((box) => {
     const { before = "", after = "" } = box.keyCell ?? {};
-    const cell = clauses(keys.filter((it) => it.box === box));
-    return { line: box.line, text: `${before} ${cell} ${after}` };
+    const ofBox = keys.filter((it) => it.box === box);
+    return { line: box.line, text: `${before} ${clauses(ofBox, "key")} ${after}` };
   });
-  return { answer: clauses(keys), meaning, edits };
+  return { answer: clauses(keys, "key"), meaning: clauses(keys, "column") + remark, edits };
 }

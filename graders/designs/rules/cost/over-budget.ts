@@ -6,6 +6,8 @@ import { defineMessage } from "../rule.ts";
 import { billHeadline, type Waste } from "./waste.ts";
 import { boxesOfExcess } from "./whole-bill.ts";
 
+const LESS_WORK = "Give this box less work or less data, or use a cheaper kind of box.";
+
 export const BUDGET_MESSAGES = {
   "over-budget": defineMessage({
     skill: "bottlenecks",
@@ -17,7 +19,7 @@ export const BUDGET_MESSAGES = {
     }): Message => ({
       what: `Your machines cost ${dollars(p.dollarsPerMonth)} a month, and the budget is ${dollars(p.budgetDollars)}.`,
       why: `${p.box} alone costs ${dollars(p.boxDollars)}.`,
-      hint: "Give this box less work or less data, or use a cheaper kind of box.",
+      hint: LESS_WORK,
       lesson: "sizing",
     }),
     headline: billHeadline,
@@ -27,7 +29,8 @@ export const BUDGET_MESSAGES = {
   }),
   "at-budget-limit": defineMessage({
     word: (p: { budgetDollars: number }): Message => ({
-      what: `That is the largest size that the budget of ${dollars(p.budgetDollars)} a month for machines buys, so the design must give this box less to do.`,
+      what: `That is the largest size that the budget of ${dollars(p.budgetDollars)} a month for machines buys.`,
+      hintInstead: LESS_WORK,
     }),
     examples: [{ budgetDollars: 140_000 }],
   }),
