@@ -1,9 +1,10 @@
 import { isAfterFailure } from "../design/branches.ts";
 import { consumerOf, type Hop, isDurableWrite, precedesReply, stepOf } from "../design/design.ts";
-import { isCoveredByResend } from "../design/resends.ts";
+import { isCoveredByResend, isResentFromMemory } from "../design/resends.ts";
 import { generalKindOf } from "../task/capacities.ts";
 import type { EditionRange } from "../task/editions/edition.ts";
 import { isInForce } from "../task/editions/editions.ts";
+import { acceptsVouching } from "../task/editions/vouching.ts";
 import type { Policy } from "../task/policy-attributes.ts";
 import type { Blueprint, Route } from "./blueprint.ts";
 
@@ -36,7 +37,10 @@ export function isReported(
   effect: Hop,
   isKeyed: boolean,
 ): boolean {
-  if (isCoveredByResend(effect, finishingPolicy(blueprint, route, effect))) return true;
+  const outlivesCrash =
+    acceptsVouching(blueprint.edition) || !isResentFromMemory(effect, route.hops);
+  if (outlivesCrash && isCoveredByResend(effect, finishingPolicy(blueprint, route, effect)))
+    return true;
   if (!precedesReply(effect) || effect.isHandOff) return false;
   if (route.task?.mustFollow.includes(stepOf(effect)) === true) return false;
   return blueprint.data(effect.name).loss === "never" || (isKeyed && isDurableWrite(effect));

@@ -20,6 +20,15 @@ const BY_SENDER: Edit[] = [
   ["| Messages DB ", "| Messages DB | kv | | | | senderID |\n| Unused "],
   ["Messages DB: read messages", "Messages DB: read messages [knows=senderID]"],
 ];
+const offsetIn = (column: string): Edit => [
+  "standings [mode=overwrite, guard=version]",
+  `standings [mode=add, key=offset${column}]`,
+];
+const keyedBy = (columns: string): Edit[] => [
+  ["write dedupKeys [key=caller] + write messages [", "write messages [key=caller, "],
+  ["dedupKeys(chatID pk, clientMessageID pk, seq)", "settings(userID pk, theme)"],
+  ["clientMessageID)", `clientMessageID, unique (${columns}))`],
+];
 
 test.for<[string, string, Edit[], string]>([
   ["nothing writes the registry", "uber", [[RECORD, ""]], "connection-not-recorded"],
@@ -85,6 +94,62 @@ test.for<[string, string, Edit[], string]>([
     [[", index (followeeID, followerID))", `)\n${ANSWER_LINES.otherWay("post", "follows")}`]],
     "lookup-scans",
   ],
+  [
+    "a server retries its own step",
+    "online-auction",
+    [["Auction DB-)Sales queue: relay []", "Closer->>Sales queue: send [ack=stored, fail=retry]"]],
+    "dual-write",
+  ],
+  [
+    "an unawaited write has ack=stored",
+    "whatsapp",
+    [
+      ["->>Inbox DB: write inbox []", "-)Inbox DB: write inbox [ack=stored]"],
+      ["Chat servers->>Inbox DB: delete inbox [] it is no longer waiting", ""],
+    ],
+    "hand-off-not-awaited",
+  ],
+  [
+    "the named job writes no outbox",
+    "uber",
+    [
+      [
+        "worker: deliver [ack=after",
+        "worker: deliver [ack=before, finishCallProviderStep=job.read-trips",
+      ],
+    ],
+    "acknowledged-too-early",
+  ],
+  ["a cache has no offset", "online-judge", [offsetIn("")], "attribute-without-column"],
+  [
+    "a unique key has the server's number",
+    "whatsapp",
+    keyedBy("chatID, seq, clientMessageID"),
+    "written-twice",
+  ],
+  [
+    "a call is waived",
+    "online-auction",
+    [["call [key=row]", "call other [callProviderBy=otherwise]"]],
+    "step-missing",
+  ],
+  [
+    "a write is waived after a send",
+    "url-shortener",
+    [
+      ["send [ack=none", "send [writeClicksBy=otherwise, ack=none"],
+      ["Click worker->>Clicks DB: write clicks [mode=add]", "Click worker->>Click worker: []"],
+      ["Web servers-)Redis: write links [ttl=1m] keep a copy for a minute", ""],
+    ],
+    "step-missing",
+  ],
+  ["only a delete ends an entry", "url-shortener", [["ttl=1m", "ttl=forever"]], "stale-for-good"],
+  [
+    "a worker gets no delivery",
+    "twitter",
+    [["Kafka-)Fan-out: deliver [ack=after]", ""]],
+    "worker-not-fed",
+  ],
 ])("fails from the fourth edition: %s", ([, slug, edits, rule]) => {
   expect(failuresOf(slug, edits)).toContain(rule);
   expect(failuresOf(slug, edits, 3)).not.toContain(rule);
@@ -102,4 +167,25 @@ test("a position that names its server is a registry", () => {
 test("a request knows the columns of a table that it has read", () => {
   const edits: Edit[] = [...BY_SENDER, ["inbox(", "inbox(author, "]];
   expect(failuresOf("whatsapp", edits)).not.toContain("read-of-all-shards");
+});
+
+test.for<[string, string, Edit[]]>([
+  ["a version holds the offset", "online-judge", [offsetIn(", column=version")]],
+  ["a unique key has only the client's values", "whatsapp", keyedBy("chatID, clientMessageID")],
+  [
+    "an inbox has the content",
+    "whatsapp",
+    [
+      ["API servers->>Messages DB: read messages", ""],
+      ["inbox(", "inbox(body, "],
+    ],
+  ],
+  [
+    "a column is named with its table",
+    "uber",
+    [["assignments [guard=state", "assignments [guard=state, column=drivers.status"]],
+  ],
+])("passes: %s", ([, slug, edits]) => {
+  for (const edition of [3, 4])
+    expect(gradeEdited(slug, { edits }, { edition, skipsIncidents: true }).reached).toBe(true);
 });

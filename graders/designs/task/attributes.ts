@@ -53,7 +53,7 @@ export const ATTRIBUTES: Readonly<Record<AttributeName, Attribute>> = {
   column: {
     ask: "Which unique column of your data model stores the client's idempotency key?",
     choices: { none: "None of them" },
-    form: /^\w+$/,
+    form: /^(?:\w+\.)?\w+$/,
   },
   param: {
     ask: "Which field or header of your API carries the client's idempotency key?",

@@ -6,6 +6,7 @@ import { fateOf } from "./surviving-mutants.ts";
 /** Each breaks a guarantee, and had all points in the third edition. */
 const HARMFUL = {
   uber: [
+    "finish: `deliver` from Kafka to Payment worker is deleted",
     "Ask the next driver: `loop every 1s` of Matcher takes 1000 times as long",
     "Ask the next driver: `read assignments` from Matcher to Trips DB is deleted",
     "Ask the next driver: `read sessions` from Matcher to Sessions is deleted",
@@ -21,7 +22,10 @@ const HARMFUL = {
     "`payments` has no column `status`",
     "`positions` has no column `cell`",
   ],
+  whatsapp: ["sync: `read messages` from API servers to Messages DB is deleted"],
+  "url-shortener": ["redirect: `write links` from Web servers to Redis has `ttl=forever`"],
   twitter: [
+    "post: `deliver` from Kafka to Fan-out is deleted",
     "post: `write attempts` from Tweet service to Tweets DB is deleted",
     "post: `write attempts` from Tweet service to Tweets DB has `key=none`",
     "post: Tweet service does not wait for `write attempts`",
@@ -54,24 +58,18 @@ const HARMFUL = {
 /** These can break a guarantee, and still pass. */
 const KNOWN_GAPS = {
   uber: [
-    "finish: `deliver` from Kafka to Payment worker is deleted",
     "Ask the next driver: `read trips` from Matcher to Trips DB is deleted",
     "Ask the next driver: `read trips` from Matcher to Trips DB has `state=done`",
     "`drivers` has no column `driverID`",
   ],
-  twitter: [
-    "post: `deliver` from Kafka to Fan-out is deleted",
-    "`feedEntries` has no column `userID`",
-  ],
+  twitter: ["`feedEntries` has no column `userID`"],
   whatsapp: [
     "send: Chat servers does not wait for `delete inbox`",
     "send: `delete inbox` from Chat servers to Inbox DB is deleted",
-    "sync: `read messages` from API servers to Messages DB is deleted",
   ],
   netflix: ["upload: Studio does not wait for `write originals`"],
   "url-shortener": [
     "redirect: `write links` from Web servers to Redis is deleted",
-    "redirect: `write links` from Web servers to Redis has `ttl=forever`",
     "`clicks` has no column `total`",
   ],
   "top-k": [

@@ -8,12 +8,14 @@ import {
   leakedSecrets,
   uncheckedSecrets,
 } from "./client-access.ts";
+import { ID_LIST_MESSAGES, unresolvedIds } from "./id-lists.ts";
 import { RANKING_MESSAGES, rankingFindings, uncheckedRankings } from "./rankings.ts";
 import { missingSources, SOURCE_MESSAGES, unwrittenData } from "./sources.ts";
 import { overwrittenTotals, TOTAL_MESSAGES } from "./totals.ts";
 
 const MESSAGES = {
   ...SOURCE_MESSAGES,
+  ...ID_LIST_MESSAGES,
   ...TOTAL_MESSAGES,
   ...RANKING_MESSAGES,
   ...BYPASS_MESSAGES,
@@ -63,6 +65,7 @@ function findingsIn(blueprint: Blueprint, route: Route): Finding[] {
     serverValues = [],
   } = blueprint.task.dataFlow ?? {};
   return [
+    ...unresolvedIds(blueprint, route),
     ...totals.flatMap((it) => overwrittenTotals(blueprint, route, it)),
     ...rankings.flatMap((it) => rankingFindings(blueprint, route, it)),
     ...bypasses.flatMap((it) => brokenBypasses(blueprint, route, it)),

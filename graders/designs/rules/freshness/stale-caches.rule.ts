@@ -18,6 +18,7 @@ import { unlessExempt } from "../conditions/conditions.ts";
 import { defineMessage, type Rule } from "../rule.ts";
 import { approachOf, routeTo } from "../steps/owners.ts";
 import { isUnseen, isVouchedFor, NOT_SHOWN, whichStep } from "../which-step.ts";
+import { ENDLESS_ENTRY_MESSAGES, endlessEntry } from "./endless-entries.ts";
 import type { LongLivedEntry } from "./long-lived-entry.ts";
 import { lateSources } from "./late-sources.rule.ts";
 import { stalenessLimit } from "./staleness-limit.ts";
@@ -92,6 +93,7 @@ const MESSAGES = {
     }),
     examples: [{ box: "Redis", data: "links" }],
   }),
+  ...ENDLESS_ENTRY_MESSAGES,
   ...STALE_CLIENT_MESSAGES,
   ...UNDRAWN_INVALIDATION_MESSAGES,
 };
@@ -115,7 +117,10 @@ function staleCaches(blueprint: Blueprint, route: Route): Finding[] {
     // Already reported as `source-too-slow`.
     if (timers.some(({ params }) => params.box === read.to.name && params.data === data)) continue;
     const change = changeWithoutPurge(blueprint, copy);
-    if (change === undefined) continue;
+    if (change === undefined) {
+      if (canSkipInvalidation(blueprint, copy)) findings.push(...endlessEntry(blueprint, copy));
+      continue;
+    }
     const fill = route.hops.find((hop) => isAtCopy(hop, read) && hop.verb === "write");
     const found =
       ttl === undefined && ageSeconds === Infinity

@@ -1,7 +1,8 @@
 import type { Blueprint, Route } from "../../calculate/blueprint.ts";
-import { type Hop, isDurableWrite, stepOf } from "../../design/design.ts";
+import { capacityOf, type Hop, isDurableWrite, stepOf } from "../../design/design.ts";
 import { possibleStandIns, standInAnswer, standInAttribute } from "../../design/stand-ins.ts";
 import { STAND_IN } from "../../task/further-attributes.ts";
+import { hasFact } from "../../task/products.ts";
 import { type Diagnostic, diagnosticOf } from "../../text/diagnostic.ts";
 import type { Message } from "../../text/message.ts";
 import { asDrawn, capitalized, stepText, theRequest } from "../../text/phrases.ts";
@@ -81,18 +82,38 @@ export function unsupportedSubstitute(blueprint: Blueprint, route: Route): Findi
 /** Whether something that is drawn could have the result of a step that the request does not take. */
 function mayGoWithout(blueprint: Blueprint, { hops }: Route, step: string): boolean {
   const [verb, name = ""] = step.split(" ");
-  if (acceptsVouching(blueprint.edition) || verb === "send") return true;
-  if (verb === "read" || verb === "write")
-    return hops.some(
-      (hop) => (hop.verb === verb || hop.verb === "send") && mayCarry(blueprint, hop, name),
-    );
-  const isPolled = verb === "push" && !blueprint.hops.some((hop) => hop.verb === "hold");
-  const isElsewhere = blueprint.routes.some(
-    (it) =>
-      (it.task === undefined || it.task.devices !== undefined) &&
-      it.hops.some((hop) => stepOf(hop) === step),
+  if (acceptsVouching(blueprint.edition)) return true;
+  const followers = blueprint.routes.filter((it) => it.hops !== hops && picksUp(it, hops));
+  const isData = verb === "read" || verb === "write";
+  const isElsewhere = followers.some(
+    (it) => verb === "send" || it.hops.some((hop) => stepOf(hop) === step),
   );
-  return isPolled || isElsewhere || hops.some(({ to }) => to.kind === "external");
+  if (isElsewhere && (!isData || hops.some((hop) => hop.verb === "send"))) return true;
+  if (isData)
+    return hops.some(
+      (hop) =>
+        (hop.verb === verb || (verb === "write" && isIngested(hop))) &&
+        mayCarry(blueprint, hop, name),
+    );
+  if (verb === "send")
+    return hops.some((hop) => hop.verb === "deliver" || hasFact(hop.to, "workflowEngine"));
+  // A server's call to another provider counts only if its author picks that call.
+  if (verb === "call")
+    return hops.some(({ from, to }) => to.kind === "external" && capacityOf(from).role !== "logic");
+  const isPolled = verb === "push" && !blueprint.hops.some((hop) => hop.verb === "hold");
+  return isPolled || hops.some(({ to }) => to.kind === "external");
+}
+
+/** Whether a job, or a device that waits, takes something from a box to which these steps have brought data. */
+function picksUp({ task, hops }: Route, steps: readonly Hop[]): boolean {
+  if (task?.isInternal === false && task.devices === undefined) return false;
+  const filled = new Set(steps.filter(({ verb }) => verb !== "read").map(({ to }) => to));
+  return hops.some(({ verb, from, to }) => filled.has(verb === "read" ? to : from));
+}
+
+/** Whether a store takes in a queue's messages or another store's changes by itself. */
+function isIngested({ verb, to }: Hop): boolean {
+  return verb === "deliver" && capacityOf(to).role === "store";
 }
 
 /** The required steps for which kata has taken the author's word. */

@@ -2,7 +2,7 @@ import type { Blueprint, Route } from "../../calculate/blueprint.ts";
 import { ancestorsOf, type Box, capacityOf, type Hop, stepOf } from "../../design/design.ts";
 import type { Message } from "../../text/message.ts";
 import { theRequest } from "../../text/phrases.ts";
-import { type Check, distinct, type Finding, gate } from "../check.ts";
+import { type Check, countsIn, distinct, type Finding, gate, since } from "../check.ts";
 import { defineMessage, type Rule } from "../rule.ts";
 import { type ReportedStep, reportedStep, stepPhrase } from "./reported-step.ts";
 import { type Headline, type HeadlineContext } from "../headline.ts";
@@ -79,7 +79,11 @@ export const UNFED_STEPS_RULE: Rule<typeof MESSAGES> = {
 
 /** Checks that data reaches its stores. The check is listed only if it fails. */
 function checkFlow(blueprint: Blueprint): Check[] {
-  const faults = distinct(blueprint.routes.flatMap((route) => firstGap(blueprint, route) ?? []));
+  const faults = distinct(
+    blueprint.routes.flatMap(
+      (route) => firstGap(blueprint, route) ?? since(4, undelivered(blueprint, route)),
+    ),
+  ).filter((it) => countsIn(blueprint.edition, it));
   return faults.length === 0
     ? []
     : [{ id: "flow", label: "Data reaches its store", weight: 0, faults }];
@@ -114,6 +118,32 @@ function firstGap(blueprint: Blueprint, route: Route): Finding | undefined {
     return { ...gate({ rule, params }, gap), box: gap.from.name };
   }
   return undefined;
+}
+
+/** Finds a worker that is drawn right after a message to a queue, but neither gets a delivery nor polls for its work. */
+function undelivered(blueprint: Blueprint, route: Route): Finding[] {
+  const { request, hops } = route;
+  // kata has assumed a poll, on the line of the worker's first step.
+  const isAssumed = (hop: Hop): boolean =>
+    hop.outboxOf === hop.from &&
+    hops.some((it) => it.parent === hop && it.line === hop.line && it.to === hop.from);
+  const drawn = hops.filter((hop) => !isAssumed(hop));
+  for (const [at, start] of drawn.entries()) {
+    const worker = start.from;
+    if (drawn[at - 1]?.verb !== "send" || start.timerLine !== undefined) continue;
+    if (capacityOf(worker).role !== "logic" || worker === hops[0]?.from) continue;
+    const feeders = [...hops, ...ownFeeders(blueprint, route)].filter((hop) => !isAssumed(hop));
+    const isPoll = ({ verb, from, to }: Hop): boolean =>
+      verb === "read" && from === worker && feeders.some((it) => puts(it, to));
+    if (feeders.some((it) => puts(it, worker) || isPoll(it))) continue;
+    const effect = hops.find(
+      (it) => it.from === worker && it.verb !== "read" && isRequired(blueprint, route, it),
+    );
+    if (effect === undefined) continue;
+    const params = { request, box: worker.name, ...reportedStep(effect) };
+    return [{ ...gate({ rule: "worker-not-fed", params }, start), box: worker.name }];
+  }
+  return [];
 }
 
 /** Whether data must reach this step. In a job, only writes of the requests' data count: other input may be external. */

@@ -87,7 +87,10 @@ function isKeptInRow(
   if (attribute === "key=offset") {
     const mayHoldOffset = (it: Hop): boolean =>
       (hasWord(it, OFFSET) || isInCommit(it)) && stepTableOf(blueprint, it) === undefined;
-    return isDatabase(hop) && mode !== "overwrite" && !others.some(mayHoldOffset);
+    const needsOffset = isDatabase(hop)
+      ? mode !== "overwrite"
+      : mode === "add" && once !== undefined;
+    return needsOffset && !others.some(mayHoldOffset);
   }
   const refusesRival = ({ name }: Hop): boolean =>
     name !== "outbox" && !rivalQuestion(blueprint, blueprint.data(name).entity ?? name);
@@ -187,8 +190,9 @@ function supportFor(
       return { fitting, possible: unique.length === 0 ? table.columns : [] };
     }
     case "key=row":
-    case "key=offset":
       return keySupport(blueprint, attribute, own);
+    case "key=offset":
+      return { ...keySupport(blueprint, attribute, own), nameable: versions };
   }
 }
 

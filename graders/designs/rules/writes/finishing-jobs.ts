@@ -121,9 +121,11 @@ function possiblePolls({ routes, edition }: Blueprint, route: Route, lost: strin
 /** Whether a step is the lost step, or hands work to a box from which drawn steps lead to the lost step. */
 function restarts(hop: Hop, lost: string, routes: readonly Route[]): boolean {
   if (stepOf(hop) === lost) return true;
-  const isHandedWork = ({ from, to }: Hop): boolean =>
-    from === hop.to || (to === hop.to && hop.verb !== "write");
   for (const { hops, task } of routes) {
+    const isHandedWork = ({ from, to }: Hop): boolean =>
+      hop.verb === "write"
+        ? from === hop.to && isRelayed(hop, hops)
+        : from === hop.to || to === hop.to;
     let isPolled = false;
     for (const step of hops) {
       if (stepOf(step) === lost && (isPolled || [step, ...ancestorsOf(step)].some(isHandedWork)))
@@ -133,6 +135,13 @@ function restarts(hop: Hop, lost: string, routes: readonly Route[]): boolean {
     }
   }
   return false;
+}
+
+/** Whether a route's relay would publish a job's write. It publishes the route's outbox, or else what the route writes. */
+function isRelayed({ name, to }: Hop, hops: readonly Hop[]): boolean {
+  const written = hops.filter((it) => it.verb === "write" && it.to === to).map((it) => it.name);
+  if (name === "outbox" || written.length === 0) return true;
+  return written.includes(name) && !written.includes("outbox");
 }
 
 /** Whether a job looks for another status than the request's row has when the step is lost. */

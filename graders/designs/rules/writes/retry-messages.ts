@@ -20,6 +20,8 @@ const CAUSES: Readonly<Record<Cause, string>> = {
   adds: "The retry adds to what the first attempt wrote, instead of replacing it.",
   "no-column":
     "Your data model has no unique column for the idempotency key, so the store accepts the same key twice.",
+  "wide-key":
+    "The idempotency key is unique only together with an ID, a sequence number or a time that the server makes anew for the retry. Add a `unique (…)` without that column.",
   "no-param": "Your API takes no idempotency key from the client.",
 };
 

@@ -1,7 +1,7 @@
 import type { Blueprint, Route } from "../../calculate/blueprint.ts";
 import { isAfterFailure, isAlternative } from "../../design/branches.ts";
 import { type Hop, isDurableWrite } from "../../design/design.ts";
-import { isCoveredByResend } from "../../design/resends.ts";
+import { isCoveredByResend, isResentFromMemory } from "../../design/resends.ts";
 import { commitTogether } from "../../design/retry-keys.ts";
 import { inNotation, type Message } from "../../text/message.ts";
 import { theRequest } from "../../text/phrases.ts";
@@ -40,7 +40,7 @@ export function splitCommits(blueprint: Blueprint, route: Route): Finding[] {
     if (writes.some((it) => it.name === data && commitTogether(it, second, writes))) return [];
     // If a unique key has decided, an unguarded second row only mirrors the first.
     if (first.attributes.guard === "unique" && second.attributes.guard === "none") return [];
-    if (isRepaired(blueprint, first, second)) return [];
+    if (isRepaired(blueprint, route, first, second)) return [];
     const params = { request, data, other, reason: why };
     return dualWrite(blueprint, route, first, second).map((finding) =>
       finding.rule === "dual-write" ? gate({ rule: "split-commit", params }, second) : finding,
@@ -49,14 +49,15 @@ export function splitCommits(blueprint: Blueprint, route: Route): Finding[] {
 }
 
 /** Whether a write that is left alone expires, is completed by the client's retry, or is found by a job. */
-function isRepaired(blueprint: Blueprint, first: Hop, second: Hop): boolean {
+function isRepaired(blueprint: Blueprint, route: Route, first: Hop, second: Hop): boolean {
   const { design, routes } = blueprint;
   const { guard, key, ttl = "forever", state } = first.attributes;
   if (ttl !== "forever" && blueprint.data(first.name).loss === "harmless") return true;
   // Without a key, a retry fails the check that its first attempt has passed, and stops there.
   const refusesRetry =
     (guard ?? "none") !== "none" && !["caller", "row", "same"].includes(key ?? "");
-  if (!refusesRetry && isCoveredByResend(second, design.policy?.values ?? {})) return true;
+  const mayRetry = !refusesRetry && !isResentFromMemory(second, route.hops);
+  if (mayRetry && isCoveredByResend(second, design.policy?.values ?? {})) return true;
   const isOfPair = ({ name }: Hop): boolean => name === first.name || name === second.name;
   return routes.some(({ task, hops }) => {
     const read = hops.find(({ verb, name }) => verb === "read" && name === first.name);
