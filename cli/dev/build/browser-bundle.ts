@@ -2,6 +2,7 @@ import { readFileSync, readdirSync } from "node:fs";
 import { join, resolve } from "node:path";
 import type { InputOptions } from "rolldown";
 import { WITHOUT_OUR_SIDE_EFFECTS } from "./bundled-packages.ts";
+import { dropExamples } from "./drop-examples.ts";
 import { skipEntryPoints } from "./skip-entry-points.ts";
 
 const SOURCE = "cli/app";
@@ -39,6 +40,7 @@ export const FOR_BROWSERS: InputOptions = {
   checks: { moduleLevelDirective: false },
   plugins: [
     skipEntryPoints,
+    dropExamples,
     {
       name: "stand-ins",
       resolveId: {
