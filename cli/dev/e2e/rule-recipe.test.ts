@@ -21,6 +21,7 @@ const PROBE = `
   import { test } from "vitest";
   import { adviseOnEdition, gradeWorksheet, renderMarkdown } from "./graders/worksheets/index.ts";
   import { createVariant, loadSystem, parseWorksheet, statementOf } from "./graders/designs/index.ts";
+  import { readRecord } from "./graders/fixtures/released-grades.ts";
   import { weakPoints } from "./graders/rounds/design/probes/weak-points.ts";
   import { RULE_MESSAGES } from "./graders/designs/rules/look-up.ts";
   import { notationOf } from "./graders/designs/render/notation.ts";
@@ -30,10 +31,10 @@ const PROBE = `
   const system = loadSystem(".", "distributed-cache");
   const variant = createVariant(system);
   const render = (audience) => renderMarkdown({ variant, audience, prefix: "decimal", hints: false, katas: [] });
-  const text = render("answers").replace(/(Database: call)(?: \\[.*?\\])?/, "$1 [timeout=none]");
+  const withoutTimeout = (sheet) => sheet.replace(/(Database: call)(?: \\[.*?\\])?/, "$1 [timeout=none]");
   const options = { hints: false, threshold: 60 };
-  const newest = gradeWorksheet(system, parseWorksheet(text), options);
-  const released = parseWorksheet(text.replace(/^edition: .*/m, "edition: 2"));
+  const newest = gradeWorksheet(system, parseWorksheet(withoutTimeout(render("answers"))), options);
+  const released = parseWorksheet(withoutTimeout(readRecord("0.6.0", system.slug)[0].text));
   const older = gradeWorksheet(system, released, options);
   const [{ check, fault }] = weakPoints(newest);
   test("probe", () => writeFileSync("probe.json", JSON.stringify({

@@ -39,11 +39,12 @@ export function addImpliedAttributes(task: DesignTask, keys: SheetKeys, path: Pa
 
 function fromTables(
   task: DesignTask,
-  { model }: SheetKeys,
+  { model, operations }: SheetKeys,
   { request = "", hops }: Path,
 ): Implied[] {
   const writes = hops.filter(({ verb, branch }) => verb === "write" && branch !== "rare");
   const statesKey = writes.some(({ attributes }) => attributes.key !== undefined);
+  const input = operations.get(task.requests[request]?.operation ?? "")?.input ?? "";
   const implied: Implied[] = [];
   for (const [name, { entity = "", once, writtenBy }] of Object.entries(task.data)) {
     const hop = writes.find((it) => it.name === name && isDurableWrite(it));
@@ -53,7 +54,7 @@ function fromTables(
     const isDenied = ancestorsOf(hop).some(({ attributes }) =>
       ["fresh", "none"].includes(attributes.key ?? ""),
     );
-    const key = statesKey || isDenied ? undefined : idempotencyKeyOf(table);
+    const key = statesKey || isDenied ? undefined : idempotencyKeyOf(table, input);
     const id = uuidKeyOf(table);
     if (key !== undefined && once !== undefined && writtenBy.includes(request))
       implied.push({ hop, name: "key", value: "caller", written: `${table.name}.${key} unique` });
@@ -67,13 +68,19 @@ function fromTables(
   return implied;
 }
 
-function idempotencyKeyOf({ name: table, columns }: WrittenEntity): string | undefined {
+/** A `request_id` may be the server's own ID for the request, so it counts only if the operation takes it. */
+function idempotencyKeyOf(
+  { name: table, columns }: WrittenEntity,
+  input: string,
+): string | undefined {
   const keys = columns.filter(
     ({ name, isUnique }) => isUnique && purposeOf(name) === "key" && !isLookalike(name),
   );
   const isOwn = ([word = ""]: readonly string[]): boolean =>
     KEY_WORD.test(word) || nameWords(table).includes(word);
-  return keys.find(({ name }) => isOwn(nameWords(name)))?.name;
+  const isFromClient = (name: string): boolean =>
+    !/^req(?:uest)?_?id$/i.test(name) || /req(?:uest)?[ _-]?id|idempot/i.test(input);
+  return keys.find(({ name }) => isOwn(nameWords(name)) && isFromClient(name))?.name;
 }
 
 /** A UUID beside another unique column, such as a short code, says nothing about where that column comes from. */

@@ -139,13 +139,13 @@ test("board, walk-through and interviewer show every overload that the grade fin
       const scenario = { ...scenarioBehind(finding, calculation) };
       const onBoard = whatIf(calculation, scenario).boxes.find((it) => it.name === box)!;
       const inText = measure(`use ${box}`, { subject, calculate: () => calculation, scenario });
-      const words = `${box} is at ${percent(share)}`;
+      const words = new RegExp(`${box}(?:'s busiest \\w+)? is at ${percent(share)}`);
       expect({
         name,
         rule: finding.rule,
         onBoard: onBoard.overload?.params.share,
         inText: inText?.value,
-        isSpoken: spoken.some((it) => it.startsWith(finding.label) && it.includes(words)),
+        isSpoken: spoken.some((it) => it.startsWith(finding.label) && words.test(it)),
       }).toEqual({ name, rule: finding.rule, onBoard: share, inText: share, isSpoken: true });
     }
   }

@@ -156,7 +156,7 @@ describe("what was not judged is not compared", () => {
   });
 
   test("an open question is neither right nor wrong", () => {
-    const open = edited(["lostIndex: b", ""], [" [key=caller]", ""]);
+    const open = edited(["lostIndex: b", ""], [" [key=caller]", ""], [" unique", ""]);
     expect(outcomes(open, "question.lostIndex")).toEqual(["unanswered", "survives"]);
     expect(outcomes(open, "retry")).toEqual(["unanswered", "survives"]);
   });

@@ -132,7 +132,7 @@ function linksAfterClosing(
 }
 
 /** The ways in which a crash after the first write loses the effect. A relay, a retry or a transaction can link the two. */
-function linkFindings(route: Route, first: Hop, effect: Hop): Finding[] {
+export function linkFindings(route: Route, first: Hop, effect: Hop): Finding[] {
   const { request = "", hops } = route;
   const chain = [effect, ...ancestorsOf(effect)];
   const relay = chain.find(({ outboxOf }) => outboxOf !== undefined);

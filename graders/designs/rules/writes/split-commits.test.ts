@@ -14,6 +14,17 @@ const REPAIR =
 test.for<WriteCase>([
   ["driver and ride commit apart", "uber", [APART], ["split-commit"]],
   [
+    "a job for pending rides misses an accepted ride",
+    "uber",
+    [
+      [
+        ACCEPT,
+        "write trips [guard=state]\nTrip service->>Trips DB: write assignments [guard=state, commit=separate]",
+      ],
+    ],
+    ["split-commit, no run"],
+  ],
+  [
     "a TTL undoes no price",
     "online-auction",
     [

@@ -8,7 +8,7 @@ import { theRequest } from "../../text/phrases.ts";
 import { type Finding, gate } from "../check.ts";
 import { crashHeadline } from "../headline.ts";
 import { defineMessage } from "../rule.ts";
-import { dualWrite } from "./dual-writes.ts";
+import { linkFindings } from "./dual-writes.ts";
 
 export const SPLIT_COMMIT_MESSAGES = {
   "split-commit": defineMessage({
@@ -42,7 +42,7 @@ export function splitCommits(blueprint: Blueprint, route: Route): Finding[] {
     if (first.attributes.guard === "unique" && second.attributes.guard === "none") return [];
     if (isRepaired(blueprint, route, first, second)) return [];
     const params = { request, data, other, reason: why };
-    return dualWrite(blueprint, route, first, second).map((finding) =>
+    return linkFindings(route, first, second).map((finding) =>
       finding.rule === "dual-write" ? gate({ rule: "split-commit", params }, second) : finding,
     );
   });

@@ -90,3 +90,9 @@ test("a queue that no step uses is billed only if it has a size", () => {
   expect(costOf("| Later | queue |")).toBe(0);
   expect(costOf("| Later | queue | 3 |")).toBe(1_500);
 });
+
+test("a workflow engine that a queue feeds is a worker", () => {
+  const put = "API->>Kafka: send\nKafka-)Flow: deliver [ack=after]\nFlow->>DB: write rows";
+  const { boxes } = judgeToy({ box: "Flow | Step Functions", put });
+  expect(boxes.find(({ name }) => name === "Flow")!.kind).toBe("worker");
+});
