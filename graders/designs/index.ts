@@ -44,7 +44,7 @@ export {
   systemSources,
   systemsInUse,
 } from "./task/find-systems.ts";
-export { INCIDENT_EVENTS } from "./task/incident.ts";
+export { INCIDENT_EVENTS } from "./task/incident-events.ts";
 export { Section } from "./task/interview-parts.ts";
 export { keyEstimates } from "./task/key-estimates.ts";
 export { LETTERS } from "./task/option-letters.ts";

@@ -1,5 +1,5 @@
 import { formatQuantity } from "../quantity/format-quantity.ts";
-import type { IncidentEvent } from "../task/incident.ts";
+import type { IncidentEvent } from "../task/incident-events.ts";
 import type { Message, Messages } from "../text/message.ts";
 import { nameText } from "../text/phrases.ts";
 

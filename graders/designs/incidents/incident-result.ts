@@ -1,4 +1,4 @@
-import type { IncidentEvent } from "../task/incident.ts";
+import type { IncidentEvent } from "../task/incident-events.ts";
 import type { Policy } from "../task/policy-attributes.ts";
 import type { Diagnostic } from "../text/diagnostic.ts";
 import type { IncidentLimits } from "./incident.ts";

@@ -1,4 +1,4 @@
-import type { IncidentEvent } from "../task/incident.ts";
+import type { IncidentEvent } from "../task/incident-events.ts";
 import type { Policy, PolicyName } from "../task/policy-attributes.ts";
 import type { Incident } from "./incident.ts";
 

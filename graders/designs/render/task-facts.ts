@@ -3,7 +3,8 @@ import type { Edition } from "../task/editions/edition.ts";
 import { isInForce } from "../task/editions/editions.ts";
 import { TIMED_WORK } from "../task/editions/task-in-edition.ts";
 import type { TaskFigures } from "./task-figures.ts";
-import { type Provider, providersIn } from "../task/providers.ts";
+import type { Provider } from "../task/provider-schema.ts";
+import { providersIn } from "../task/providers.ts";
 
 /** What a sheet says about heavy work and the providers. */
 export function taskFacts(task: DesignTask, figures: TaskFigures): string[] {

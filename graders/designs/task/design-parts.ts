@@ -9,7 +9,7 @@ import { LETTERS } from "./option-letters.ts";
 import { SlidingWindow, Stall } from "./timed-work.ts";
 import { RangeRead } from "./range-read.ts";
 import { Guarantee } from "./guarantee.ts";
-import { Provider } from "./providers.ts";
+import { Provider } from "./provider-schema.ts";
 import { TaskIncident } from "./incident.ts";
 
 /* The schema of a definition's `design`: the data, requests and load from which a design is calculated. */

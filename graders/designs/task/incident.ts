@@ -1,16 +1,6 @@
 import { z } from "zod";
 import { Amount, Id, Text } from "./fields.ts";
-
-export const INCIDENT_EVENTS = [
-  "spike",
-  "stall",
-  "failover",
-  "cache-restart",
-  "consumers-stop",
-  "slow-provider",
-  "reconnect",
-] as const;
-export type IncidentEvent = (typeof INCIDENT_EVENTS)[number];
+import { INCIDENT_EVENTS } from "./incident-events.ts";
 
 /** An incident to simulate on a task's designs, and the limits on loss and recovery time. */
 export const TaskIncident = z.strictObject({

@@ -1,6 +1,6 @@
 import type { DesignNote } from "../../design/design.ts";
 import type { IncidentResult } from "../../incidents/incident-result.ts";
-import type { IncidentEvent } from "../../task/incident.ts";
+import type { IncidentEvent } from "../../task/incident-events.ts";
 import type { Policy } from "../../task/policy-attributes.ts";
 import type { Diagnostic } from "../../text/diagnostic.ts";
 

@@ -8,7 +8,7 @@ import { loadSystem } from "../../authoring/open/load-system.ts";
 import { taskIncident } from "../../incidents/incident.ts";
 import { playIncident } from "../../incidents/play-incident.ts";
 import { findSystems } from "../../task/find-systems.ts";
-import { INCIDENT_EVENTS } from "../../task/incident.ts";
+import { INCIDENT_EVENTS } from "../../task/incident-events.ts";
 import { folderOf } from "../../task/read-definition-file.ts";
 
 const SYSTEMS = [...findSystems(PACKAGE_ROOT)];
