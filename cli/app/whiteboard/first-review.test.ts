@@ -142,7 +142,9 @@ test("a counter that is only a column is accepted", () => {
 test("a design without a counter is told how to trace one", () => {
   review(firstDesign(""));
   click("Trace it");
-  expect(textOf(".review-fixing")).toMatch(/stops short.*click a store.*“write”.*If it is a column/);
+  expect(textOf(".review-fixing")).toMatch(
+    /stops short.*click a store.*“write”.*If it is a column/,
+  );
   click(box("DB"));
   fill("Name of the data", "counter");
   click("Add", "write counter in DB", "Check again");
