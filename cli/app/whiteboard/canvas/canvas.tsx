@@ -32,7 +32,7 @@ const EDGE_TYPES = { arrow: ArrowEdge };
 
 type AnyNode = BoxNodeType | NoteNodeType;
 
-interface Props {
+export interface CanvasProps {
   readonly boxes: readonly BoxLook[];
   readonly arrows: readonly ArrowLook[];
   /** Replaces what a row of data shows, such as with buttons. */
@@ -48,13 +48,16 @@ interface Props {
   readonly focus?: readonly string[] | undefined;
   /** How much of the canvas a tray covers. */
   readonly bottomPx?: number;
+  /** Whether the canvas shares the page with other panels. Its view then follows the boxes closely. */
+  readonly isCompact?: boolean;
   /** What floats above the canvas. */
   readonly children?: ReactNode;
 }
 
 /** The boxes and arrows of the sheet, as a stage wants them to look. Boxes and notes can be moved in every stage. */
-export function Canvas(props: Props): ReactElement {
+export function Canvas(props: CanvasProps): ReactElement {
   const { boxes, arrows, renderRow, gestures, focus, bottomPx = DOCK_PX, children } = props;
+  const { isCompact = false } = props;
   const { sheet, board } = useWhiteboard();
   const frame = useRef<HTMLDivElement>(null);
   const { positions, isTidy } = useLayout();
@@ -64,7 +67,7 @@ export function Canvas(props: Props): ReactElement {
 
   const scene = useUnchanged({ ...sceneOf(boxes, arrows, positions), notes: notes.map(noteArea) });
   const room = boundsOf([scene.room, ...scene.notes]);
-  const viewProps = useFit(frame, { ...scene, room }, { isTidy, focus, bottomPx });
+  const viewProps = useFit(frame, { ...scene, room }, { isTidy, isCompact, focus, bottomPx });
   // Keep nodes, edges and handlers referentially stable, or React Flow re-renders them.
   const boxNodes = useUnchanged(
     boxes.map((data, index): BoxNodeType => {

@@ -19,18 +19,19 @@ const FOCUS_ZOOM = 1.5;
 
 interface FitOptions {
   readonly isTidy: boolean;
+  readonly isCompact: boolean;
   readonly focus: readonly string[] | undefined;
   readonly bottomPx: number;
 }
 
 /**
- * Shows all boxes when the frame changes, on request, after tidying up, and when an addition leaves a box out of sight.
+ * Shows all boxes when the frame changes, on request, after tidying up, and when a new or growing box is out of sight.
  * Stages without a tray or a focus share one view.
  */
 export function useFit(
   frame: RefObject<HTMLElement | null>,
   { boxes, arrows, room }: Scene,
-  { isTidy, focus, bottomPx }: FitOptions,
+  { isTidy, isCompact, focus, bottomPx }: FitOptions,
 ): Pick<ReactFlowProps, "defaultViewport" | "onMoveEnd"> {
   const flow = useReactFlow();
   const { ui, sheet } = useWhiteboard();
@@ -58,7 +59,7 @@ export function useFit(
     const isGrowing =
       free.width >= NARROW_PX && (boxes.length < 2 || (!isTidy && contains(start, room)));
     const focused = boxes.filter(({ name }) => shown?.includes(name) === true);
-    const whole = isGrowing ? start : room;
+    const whole = isGrowing && !isCompact ? start : room;
     const view =
       focused.length > 0 ? viewOf(roomFor(focused), free, FOCUS_ZOOM) : viewOf(whole, free);
     const belowBar = { ...view, y: view.y + TOP_BAR_PX };
@@ -90,6 +91,7 @@ export function useFit(
     const shown = width < NARROW_PX ? [caller, newest] : focus;
     keep(kept.current?.view);
     if (isTidy) fit(false);
+    else if (isCompact) fit(true);
     else if (lost.length > 0 && !isRemoval) fit(true, shown);
   };
   const isReady = flow.viewportInitialized;
@@ -101,7 +103,8 @@ export function useFit(
   const focusKey = focus?.join("\n");
   useEffect(() => resume(true), [focusKey, bottomPx]);
   useOnChange(ui.fitRequests, () => fit(true));
-  useOnChange([boxes.length, arrows.length, isTidy].join(), onBoxes);
+  const sizes = boxes.map(({ width, height }) => [width, height]);
+  useOnChange([sizes, arrows.length, isTidy].join(), onBoxes);
   useEffect(() => {
     former.current = boxes;
   });

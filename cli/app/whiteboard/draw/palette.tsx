@@ -2,9 +2,12 @@ import type { ReactElement, ReactNode } from "react";
 import { BOX_KINDS, type BoxKind } from "../../../../graders/designs/index.ts";
 import { FAMILY_OF_KIND } from "../../../ui/boxes/box-colors.ts";
 import { Icon } from "../../controls/icon.tsx";
+import { ActionButton } from "../actions/action-button.tsx";
+import { pageActions } from "../actions/page-actions.ts";
 import { DRAGGED_TYPE } from "../canvas/use-gestures.ts";
 import { Dock } from "../frame/dock.tsx";
 import { KINDS } from "../layout/kinds.ts";
+import { useDispatch } from "../state/use-ui.ts";
 import { useWhiteboard } from "../state/whiteboard.ts";
 import type { Drawing } from "./use-drawing.ts";
 
@@ -37,9 +40,8 @@ export function paletteName(kind: BoxKind): string {
 /** The drawing tools and box kinds. Click a kind to add a box beside the selection, or drag it onto the canvas. */
 export function Palette({ drawing, tool, onTool, prompt }: Props): ReactElement {
   const { ui } = useWhiteboard();
-  const { card, source } = drawing;
+  const { card, spot } = drawing;
   const showsAll = card?.type === "kinds";
-  const spot = card?.type === "arrow" ? { into: card.arrow } : { from: source };
   const kindButton = (kind: BoxKind): ReactElement => (
     <button
       key={kind}
@@ -58,9 +60,9 @@ export function Palette({ drawing, tool, onTool, prompt }: Props): ReactElement 
     <span className="draw-keys">
       <span>
         <kbd>/</kbd> adds a box{" "}
-        {source && (
+        {spot.from && (
           <>
-            after <b translate="no">{source}</b>
+            after <b translate="no">{spot.from}</b>
           </>
         )}
       </span>
@@ -86,15 +88,7 @@ export function Palette({ drawing, tool, onTool, prompt }: Props): ReactElement 
         <Icon name="select" />
         Select
       </button>
-      <button
-        type="button"
-        data-tool="arrow"
-        aria-pressed={tool === "arrow"}
-        onClick={() => onTool("arrow")}
-      >
-        <Icon name="arrow" />
-        Arrow
-      </button>
+      <ArrowTool tool={tool} onTool={onTool} />
       <button
         type="button"
         aria-keyshortcuts="N"
@@ -115,5 +109,36 @@ export function Palette({ drawing, tool, onTool, prompt }: Props): ReactElement 
         More
       </button>
     </Dock>
+  );
+}
+
+/** The palette as one small row, for a canvas that shares the page. */
+export function CompactPalette({ drawing, tool, onTool, prompt }: Props): ReactElement {
+  const { tidyUp } = pageActions(useWhiteboard(), useDispatch());
+  const { open, spot } = drawing;
+  return (
+    <Dock label="Palette" className="draw-compact" prompt={prompt}>
+      <button type="button" aria-keyshortcuts="/" onClick={() => open({ type: "quick", spot })}>
+        Add a box <kbd aria-hidden="true">/</kbd>
+      </button>
+      <ArrowTool tool={tool} onTool={onTool} />
+      <ActionButton action={tidyUp} />
+    </Dock>
+  );
+}
+
+function ArrowTool({ tool, onTool }: Pick<Props, "tool" | "onTool">): ReactElement {
+  const isPicked = tool === "arrow";
+  return (
+    <button
+      type="button"
+      data-tool="arrow"
+      aria-keyshortcuts="A"
+      aria-pressed={isPicked}
+      onClick={() => onTool(isPicked ? "select" : "arrow")}
+    >
+      <Icon name="arrow" />
+      Arrow
+    </button>
   );
 }

@@ -19,7 +19,7 @@ export function RowsField({ drawing, box }: Props): ReactElement {
     if (event.key !== "Enter" && event.key !== "/") return;
     event.preventDefault();
     commit();
-    if (event.key === "/") drawing.open({ type: "quick", spot: { from: drawing.source } });
+    if (event.key === "/") drawing.open({ type: "quick", spot: drawing.spot });
     else if (typed.trim() === "") drawing.close();
   };
   return (
@@ -39,10 +39,10 @@ export function RowsField({ drawing, box }: Props): ReactElement {
       />
       <p className="soft">
         Like <code>books</code>, or <code>books(id pk, title)</code>.
-        {drawing.source && (
+        {drawing.spot.from && (
           <>
             <br />
-            <kbd>/</kbd> adds a box after <b translate="no">{drawing.source}</b>
+            <kbd>/</kbd> adds a box after <b translate="no">{drawing.spot.from}</b>
           </>
         )}
       </p>

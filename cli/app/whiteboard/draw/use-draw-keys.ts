@@ -3,13 +3,18 @@ import { latinKey } from "../../controls/latin-key.ts";
 import { useWindowEvent } from "../../controls/use-window-event.ts";
 import { boxActions } from "../actions/box-actions.ts";
 import { useWhiteboard } from "../state/whiteboard.ts";
+import type { Tool } from "./palette.tsx";
 import { canHoldData } from "./place-box.ts";
 import type { Drawing } from "./use-drawing.ts";
 
-/** The keys of the Draw stage. Those that move or delete the box in focus work in every stage. */
-export function useDrawKeys(drawing: Drawing, onEscape: () => void): void {
+/** The keys for drawing. Those that move or delete the box in focus work in every stage. */
+export function useDrawKeys(
+  drawing: Drawing,
+  pickTool: (tool: Tool) => void,
+  isCompact: boolean,
+): void {
   const { sheet, board, ui } = useWhiteboard();
-  const { card, open, source } = drawing;
+  const { card, open, spot } = drawing;
   const box = findBox(board, ui.box);
 
   const effectOf = (event: KeyboardEvent, target: HTMLElement): (() => void) | undefined => {
@@ -18,9 +23,9 @@ export function useDrawKeys(drawing: Drawing, onEscape: () => void): void {
     const isOnBoard = target.matches("body, .canvas, .draw-toolbar *");
     const isDelete = isOnBoard && (key === "delete" || key === "backspace");
     const arrow = card?.type === "arrow" ? card.arrow : undefined;
-    if (key === "escape") return onEscape;
-    if (key === "/")
-      return () => open({ type: "quick", spot: arrow ? { into: arrow } : { from: source } });
+    if (key === "escape") return () => pickTool("select");
+    if (key === "a") return () => pickTool("arrow");
+    if (key === "/") return () => open({ type: "quick", spot });
     if (key === "n") return () => drawing.startNote({ from: box?.name });
     if (isDelete && arrow)
       return () => drawing.edit((text) => removeArrow(text, arrow, drawing.dialect));
@@ -37,6 +42,7 @@ export function useDrawKeys(drawing: Drawing, onEscape: () => void): void {
     const isTaken =
       target.matches("input, textarea, select") || document.querySelector("dialog[open]");
     if (isTaken || event.ctrlKey || event.metaKey || event.altKey) return;
+    if (isCompact && event.key !== "/" && target.closest(".canvas") === null) return;
     const effect = effectOf(event, target);
     if (effect !== undefined) event.preventDefault();
     effect?.();

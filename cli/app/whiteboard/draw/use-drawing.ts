@@ -32,8 +32,8 @@ export interface Drawing {
   readonly card: Card | undefined;
   readonly open: (card: Card) => void;
   readonly close: () => void;
-  /** The box from which the next new box gets its arrow. */
-  readonly source: string | undefined;
+  /** Where the next new box goes: into the selected arrow, or after a box. */
+  readonly spot: Spot;
   readonly dialect: Dialect;
   /** Applies an edit as one undo step, and keeps all boxes in place. */
   readonly edit: (change: (text: string) => string) => void;
@@ -65,7 +65,10 @@ export function useDrawing(): Drawing {
     card,
     open: setCard,
     close: () => setCard(undefined),
-    source: caller?.name ?? ui.box ?? only?.name,
+    spot:
+      card?.type === "arrow"
+        ? { into: card.arrow }
+        : { from: caller?.name ?? ui.box ?? only?.name },
     dialect,
     edit,
     select(box) {

@@ -1,0 +1,160 @@
+import { type ReactElement, useDeferredValue, useEffect, useMemo, useRef, useState } from "react";
+import { BOX_KINDS, type Row } from "../../../../graders/designs/index.ts";
+import { Icon } from "../../controls/icon.tsx";
+import { useWindowEvent } from "../../controls/use-window-event.ts";
+import type { ArrowLook } from "../board/arrow-look.ts";
+import { RowName } from "../board/box-face.tsx";
+import { Canvas, type CanvasProps } from "../canvas/canvas.tsx";
+import type { Gestures } from "../canvas/use-gestures.ts";
+import { isSameLink, type Link } from "../layout/link.ts";
+import { useWhiteboard } from "../state/whiteboard.ts";
+import { OpenCard } from "./open-card.tsx";
+import { CompactPalette, Palette, paletteName, type Tool } from "./palette.tsx";
+import { withInserted } from "./place-box.ts";
+import { tableOf } from "./row-table.ts";
+import { useDrawKeys } from "./use-draw-keys.ts";
+import { type Drawing, useDrawing } from "./use-drawing.ts";
+
+/** A canvas on which the user can draw. The stage decides how the boxes and arrows look. */
+export function EditableCanvas(
+  props: Omit<CanvasProps, "gestures" | "onArrowClick" | "onPaneClick">,
+): ReactElement {
+  const { isCompact = false } = props;
+  const { sheet, board, ui } = useWhiteboard();
+  const drawing = useDrawing();
+  const { card, open, select } = drawing;
+  const [tool, setTool] = useState<Tool>("select");
+  const [over, setOver] = useState<Link>();
+  const pickTool = (next: Tool): void => {
+    setTool(next);
+    select(undefined);
+  };
+  useDrawKeys(drawing, pickTool, isCompact);
+  useFocusOnSelection(card === undefined, ui.box, isCompact);
+  // Opening any card switches the Arrow tool off.
+  if (tool === "arrow" && card !== undefined) setTool("select");
+
+  const isOver = ({ from, to }: Link): boolean =>
+    over !== undefined &&
+    (isSameLink(over, { from, to }) || isSameLink(over, { from: to, to: from }));
+  const selected =
+    card?.type === "arrow" ? card.arrow : card?.type === "quick" ? card.spot.into : undefined;
+  const marked = card?.type === "quick" ? card.spot.from : ui.box;
+  const arrows = props.arrows.map((arrow): ArrowLook => ({
+    ...arrow,
+    state: isOver(arrow) ? "maybe" : arrow.state,
+    isSelected: selected ? isSameLink(arrow, selected) : arrow.isSelected,
+  }));
+  // Return to the Select tool after each arrow.
+  const connect = (arrow: Link): void => {
+    drawing.connect(arrow);
+    setTool("select");
+  };
+  const onBoxClick = (box: string): void => {
+    if (tool === "select") props.onBoxClick?.(box);
+    if (tool === "select" || ui.box === undefined) return select(box);
+    connect({ from: ui.box, to: box });
+  };
+  const gestures: Gestures = {
+    onConnect: connect,
+    onEmptyPlace: (at, from) => open({ type: "quick", spot: { at, from } }),
+    onBoxDoubleClick(box) {
+      select(box);
+      open({ type: "name" });
+    },
+    onNoteClick(index) {
+      const note = board.sketch.notes[index];
+      if (note !== undefined) open({ type: "note", index, note });
+    },
+    isUnconnected: (box) => !arrows.some(({ from, to }) => from === box || to === box),
+    onOver: (arrow) => setOver((old) => (old && arrow && isSameLink(old, arrow) ? old : arrow)),
+    onInsert: (box, arrow) => sheet.edit((text) => withInserted(text, box, arrow, drawing.dialect)),
+    onDrop(data, at, into) {
+      const kind = BOX_KINDS.find((known) => known === data);
+      if (kind !== undefined) drawing.addBox(paletteName(kind), kind, { at, into }, false);
+    },
+  };
+  const arrowPrompt =
+    ui.box === undefined ? "Pick the box where the arrow starts." : "Pick the box where it ends.";
+  const dropPrompt = over && `Drop it on the arrow from ${over.from} to ${over.to}.`;
+  const rowButton = (box: string, name: string): ReactElement => (
+    <RowButton drawing={drawing} row={{ box, name }} />
+  );
+  const Tools = isCompact ? CompactPalette : Palette;
+
+  return (
+    <Canvas
+      {...props}
+      boxes={props.boxes.map((box) => ({ ...box, isSelected: box.name === marked }))}
+      arrows={arrows}
+      renderRow={props.renderRow ?? (tool === "select" ? rowButton : undefined)}
+      gestures={gestures}
+      onBoxClick={onBoxClick}
+      onArrowClick={(arrow) => {
+        select(undefined);
+        open({ type: "arrow", arrow });
+      }}
+      // Dropping an arrow on the empty canvas opens quick add and also fires a click, which must not close it.
+      onPaneClick={() => card?.type !== "quick" && select(undefined)}
+    >
+      {tool === "select" && <OpenCard drawing={drawing} />}
+      <Tools
+        drawing={drawing}
+        tool={tool}
+        onTool={pickTool}
+        prompt={tool === "arrow" ? arrowPrompt : dropPrompt}
+      />
+      {props.children}
+    </Canvas>
+  );
+}
+
+function RowButton({ drawing, row }: { drawing: Drawing; row: Row }): ReactElement {
+  // Deferred, because finding the table may run the load calculation, which would slow down edits.
+  const settled = useDeferredValue(useWhiteboard());
+  const { box, name } = row;
+  const hasTable = useMemo(
+    () => tableOf(settled, { box, name }) !== undefined,
+    [settled, box, name],
+  );
+  return (
+    <button
+      type="button"
+      className="draw-row"
+      data-has-table={hasTable}
+      aria-label={`${hasTable ? "Edit the" : "Write a"} table for ${row.name} in ${row.box}`}
+      onClick={() => {
+        drawing.select(row.box);
+        drawing.open({ type: "table", row });
+      }}
+    >
+      <RowName row={row} />
+      <Icon name="table" />
+    </button>
+  );
+}
+
+/**
+ * Focuses the selected box after a card closes, so that the box's shortcuts work. A compact canvas takes the focus only
+ * while the user works in it.
+ */
+function useFocusOnSelection(isIdle: boolean, box: string | undefined, isCompact: boolean): void {
+  const isInUse = useRef(false);
+  const track = (event: Event): void => {
+    isInUse.current = event
+      .composedPath()
+      .some((it) => it instanceof Element && it.matches(".canvas"));
+  };
+  useWindowEvent("focusin", track);
+  useWindowEvent("pointerdown", track);
+  useEffect(() => {
+    // Wait one frame, because React Flow renders a new box asynchronously.
+    const frame = requestAnimationFrame(() => {
+      if (isCompact && !isInUse.current) return;
+      if (!isIdle || !document.activeElement?.matches("body, .canvas")) return;
+      const selected = document.querySelector<HTMLElement>('[data-box][aria-pressed="true"]');
+      (selected ?? document.querySelector<HTMLElement>(".canvas"))?.focus({ preventScroll: true });
+    });
+    return () => cancelAnimationFrame(frame);
+  }, [isIdle, box, isCompact]);
+}
