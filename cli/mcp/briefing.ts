@@ -1,4 +1,5 @@
 import {
+  editionForGuidedWork,
   type AttributeName,
   ATTRIBUTES,
   keyEstimates,
@@ -43,7 +44,7 @@ const NOTATION = [
 export function briefing({ session, sheet }: Round): string {
   const { system, setup } = session;
   const requests = readBoard(sheet.text).diagrams.filter(({ isJob }) => !isJob);
-  const edition = editionNumbered(system.design?.edition);
+  const edition = editionNumbered(editionForGuidedWork(system.design));
   const sectionOf = (title: string): string | undefined =>
     new RegExp(`^## ${title}\n([^]*?)^##? `, "m").exec(sheet.text)?.[1]?.trim();
   const topics = [

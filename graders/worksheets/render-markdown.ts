@@ -6,6 +6,7 @@ import { type MarkdownRequest, renderSheet } from "../designs/render/render-shee
 import { taskWithFigures } from "../designs/render/with-figures.ts";
 import { formatOf } from "./format-of.ts";
 import { modelDiagram } from "../compat/format-1/diagram/model-diagram.ts";
+import { editionNumbered } from "../designs/task/editions/editions.ts";
 
 /** Renders a sheet in the format of its definition. */
 export function renderMarkdown(request: MarkdownRequest): string {
@@ -16,21 +17,26 @@ export function renderMarkdown(request: MarkdownRequest): string {
     return renderSheet(request, { format: DIAGRAM_FORMAT, design: false, diagram });
   }
   const format = formatOf(task);
+  const edition = Math.min(editionForNewSheets(task, format), request.edition ?? Infinity);
   const design = designRows(
     variant,
     taskWithFigures(task, variant),
     format,
     audience !== "candidate",
+    editionNumbered(edition),
   );
-  return renderSheet(request, {
-    format: format.number,
-    edition: editionForNewSheets(task, format),
-    design,
-  });
+  return renderSheet(request, { format: format.number, edition, design });
 }
 
 /** The sheet that a candidate begins with. */
-export function renderBlank(variant: Variant): string {
+export function renderBlank(variant: Variant, edition?: number): string {
   const { prefix } = variant.system.conventions;
-  return renderMarkdown({ variant, audience: "candidate", prefix, hints: false, katas: [] });
+  return renderMarkdown({
+    variant,
+    audience: "candidate",
+    prefix,
+    hints: false,
+    katas: [],
+    edition,
+  });
 }

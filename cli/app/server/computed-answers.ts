@@ -22,8 +22,8 @@ export async function computedAnswers(ctx: CliContext): Promise<Map<string, unkn
     values.set(COMPUTED.outline(slug), readOutline(workspace, slug));
     try {
       const system = await openSystem(workspace, slug);
-      for (const audience of ["candidate", "answers"] as const)
-        values.set(COMPUTED.sheet(slug, audience), await defaultSheet(ctx, system, audience));
+      for (const kind of ["candidate", "round", "answers"] as const)
+        values.set(COMPUTED.sheet(slug, kind), await defaultSheet(ctx, system, kind));
       const kept = origin === "built-in" ? builtInWalkThroughs : new Map<string, unknown>();
       if (!kept.has(slug)) kept.set(slug, await readWalkThrough(workspace, slug));
       values.set(COMPUTED.walkThrough(slug), kept.get(slug));

@@ -3,7 +3,7 @@ import {
   challengeCount,
   type ChallengeState,
   type ChallengeVerdict,
-  hasOlderRules,
+  isOutdated,
   PASS_MARK_PERCENT,
   statementOf,
   type WorksheetReport,
@@ -56,7 +56,7 @@ export function countLine(report: WorksheetReport): string | undefined {
   const { design, reached, edition, overrides, ownAssumptions = [], threshold } = report;
   if (design === null) return undefined;
   const terms = [
-    ...(hasOlderRules(edition) ? [`edition ${edition}`] : []),
+    ...(isOutdated(edition) ? [`edition ${edition}`] : []),
     ...Object.entries(overrides).map(([name, value]) => `${name}=${value}`),
     ...ownAssumptions.map((name) => `your own ${name}`),
     ...(threshold === PASS_MARK_PERCENT ? [] : [`threshold ${threshold}%`]),

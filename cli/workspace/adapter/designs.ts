@@ -21,7 +21,7 @@ import { readWalkThroughRecords, walkThroughSummary } from "./designs/walk-throu
 import type { LocalContext } from "./local-context.ts";
 
 const OfSystem = z.object({ system: z.string().max(100) });
-const Wanted = OfSystem.extend({ audience: z.enum(["candidate", "answers"]) });
+const Wanted = OfSystem.extend({ audience: z.enum(["candidate", "round", "answers"]) });
 const Reviewed = OfSystem.extend({
   sheet: z.string().max(MAX_WORKSHEET_BYTES),
   round: z
@@ -43,7 +43,8 @@ export function localDesigns(ctx: LocalContext): DesignsApi {
     open: checked(Wanted, async ({ system: slug, audience }) => {
       const { defaultSheet } = await import("../designs/default-sheet.ts");
       const system = await openSystem(ctx.cwd, slug);
-      return pageData(system, audience, await defaultSheet(ctx, system, audience));
+      const sheet = await defaultSheet(ctx, system, audience);
+      return pageData(system, audience === "round" ? "candidate" : audience, sheet);
     }),
     hasTried: checked(OfSystem, async ({ system }) => {
       const met = await readMetSystems(ctx.cwd, skimRecords(ctx), readWalkThroughLog(ctx, ctx.cwd));

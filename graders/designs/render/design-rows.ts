@@ -6,7 +6,8 @@ import { parseDesignFile } from "../sheet/document/parse-worksheet.ts";
 import { readBoard } from "../sheet/edit/read-board.ts";
 import { amountsOf } from "../task/amounts.ts";
 import type { DesignTask } from "../task/design-parts.ts";
-import { editionNumbered, isOutdated } from "../task/editions/editions.ts";
+import type { Edition } from "../task/editions/edition.ts";
+import { isOutdated } from "../task/editions/editions.ts";
 import { editionForNewSheets, taskInEdition } from "../task/editions/task-in-edition.ts";
 import { SOMETHING_ELSE } from "../task/further-attributes.ts";
 import type { TaskIncident } from "../task/incident.ts";
@@ -31,9 +32,9 @@ export function designRows(
   task: DesignTask,
   format: SheetFormat,
   showsOurs: boolean,
+  edition: Edition,
 ): object {
   const amounts = amountsOf(system, values);
-  const edition = editionNumbered(editionForNewSheets(task, format));
   const ours = showsOurs
     ? calculateOurs(subjectFor(system, task, values, format, edition.number))
     : undefined;
@@ -69,8 +70,10 @@ export function designRows(
     partials: instructions.partials,
     ...demands,
     notationFile: NOTATION_FILE,
-    // The shared notation file has only the newest rules, so a worksheet with older rules embeds its own copy.
-    notation: isOutdated(edition.number) ? notationOf(edition, stepsFor(instructions)) : "",
+    // The shared notation file has only the newest rules, so a task with older rules embeds its own copy.
+    notation: isOutdated(editionForNewSheets(task, format))
+      ? notationOf(edition, stepsFor(instructions))
+      : "",
     incidents: incidentRows(taskInEdition(task, edition.number), figures),
     data,
     givenData: data.filter(({ id }) => !isGiveaway(task, id)),

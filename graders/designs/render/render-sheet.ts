@@ -18,6 +18,8 @@ export interface MarkdownRequest {
   /** Keeps the estimates for practice on a sheet without hints. */
   readonly hasPractice?: boolean;
   readonly katas: Readonly<System["katas"]>;
+  /** An earlier edition than that of new sheets. */
+  readonly edition?: number | undefined;
 }
 
 /** The parts of a sheet that depend on its format. */

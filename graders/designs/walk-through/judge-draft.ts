@@ -14,7 +14,7 @@ import { type Board, readSheet } from "../sheet/edit/read-board.ts";
 import { modelAnswer } from "../sheet/model-answer.ts";
 import type { Overrides } from "../task/assumption-values.ts";
 import type { DesignTask } from "../task/design-parts.ts";
-import { editionForNewSheets } from "../task/editions/task-in-edition.ts";
+import { editionForGuidedWork } from "../task/editions/task-in-edition.ts";
 import type { System } from "../task/system.ts";
 import { createVariant, type Variant } from "../task/variant.ts";
 import { memoized } from "../text/memoized.ts";
@@ -32,7 +32,7 @@ export interface Judged {
   readonly findings: readonly ReportedFinding[];
 }
 
-export type RenderBlank = (variant: Variant) => string;
+export type RenderBlank = (variant: Variant, edition: number) => string;
 
 const MAX_VARIANTS = 20;
 
@@ -43,11 +43,11 @@ export function draftJudge(
   renderBlank: RenderBlank,
 ): (draft: Draft, overrides: Overrides, playsIncidents?: boolean) => Judged {
   const { api } = modelAnswer(system);
-  const edition = editionForNewSheets(task, FORMAT_3);
+  const edition = editionForGuidedWork(task);
   const setUp = memoized((overrides) => {
     const variant = createVariant(system, JSON.parse(overrides) as Overrides);
     const subject = subjectFor(system, task, variant.values, FORMAT_3, edition);
-    return { subject, blank: renderBlank(variant) };
+    return { subject, blank: renderBlank(variant, edition) };
   }, MAX_VARIANTS);
   return (draft, overrides, playsIncidents = false) => {
     const { subject, blank } = setUp(JSON.stringify(overrides));

@@ -1,21 +1,21 @@
-import type { Audience, Overrides, System } from "../../../../graders/designs/index.ts";
+import type { Overrides, System } from "../../../../graders/designs/index.ts";
 import type { CliContext } from "../../../context.ts";
-import { COMPUTED } from "../../../workspace/api/site-contents.ts";
+import { COMPUTED, type SheetKind } from "../../../workspace/api/site-contents.ts";
 import { readComputedOfSystem } from "../engine/read-computed.ts";
 
 /** The export has written each system's sheets, so the engine need not download what renders them. */
 export async function defaultSheet(
   ctx: CliContext,
   system: System,
-  audience: Audience,
+  kind: SheetKind,
   overrides: Overrides = {},
 ): Promise<string> {
   const { slug } = system;
   const known =
     Object.keys(overrides).length === 0
-      ? readComputedOfSystem<string>(ctx.cwd, slug, COMPUTED.sheet(slug, audience))
+      ? readComputedOfSystem<string>(ctx.cwd, slug, COMPUTED.sheet(slug, kind))
       : undefined;
   if (known !== undefined) return known;
   const original = await import("../../../workspace/designs/default-sheet.ts");
-  return await original.defaultSheet(ctx, system, audience, overrides);
+  return await original.defaultSheet(ctx, system, kind, overrides);
 }

@@ -10,6 +10,7 @@ import type { Session } from "../session.ts";
 import type { GuideStep } from "./guide-step.ts";
 import { spokenRange } from "./spoken-range.ts";
 import { editionNumbered } from "../../../designs/task/editions/editions.ts";
+import { editionForGuidedWork } from "../../../designs/task/editions/task-in-edition.ts";
 
 type Step = Omit<GuideStep, "section">;
 
@@ -107,9 +108,10 @@ function api({ system }: Session): Step[] {
       id: "api",
       say: "Now write the API for the main actions. What does each call take, and what does it return?",
       advice: "Any style is fine, as long as each call has what it needs.",
-      listenFor: coreOperations(system, editionNumbered(system.design?.edition)).flatMap(
-        ({ label, required }) => (required ? `a call for: ${label}` : []),
-      ),
+      listenFor: coreOperations(
+        system,
+        editionNumbered(editionForGuidedWork(system.design)),
+      ).flatMap(({ label, required }) => (required ? `a call for: ${label}` : [])),
       hint: "Write one call for each thing that a user does.",
       skill: "apis",
       aid: "api",

@@ -1,10 +1,14 @@
 import { readFileSync } from "node:fs";
-import type { MarkdownRequest } from "../../../../../graders/designs/index.ts";
+import {
+  editionForGuidedWork,
+  type MarkdownRequest,
+} from "../../../../../graders/designs/index.ts";
 import { escapeMarkup } from "../../../../ui/page/escape-markup.ts";
 import { pageData } from "../../../../workspace/designs/page-data.ts";
 import { stringifyPageData } from "../../../../ui/worksheet/page-data.ts";
 import { fillPage, PAGE_CODE_HASH, PAGE_SCRIPT, PAGE_STYLE } from "./page-assets.ts";
 import { finishBuild } from "../../../../workspace/finish-build.ts";
+import { renderMarkdown } from "../../../../../graders/worksheets/index.ts";
 
 const READERS = {
   candidate: "design worksheet",
@@ -12,8 +16,11 @@ const READERS = {
 } as const;
 
 /** A worksheet as one self-contained page: its Markdown, its definition, and the whiteboard. */
-export function renderPage(markdown: string, { variant, audience }: MarkdownRequest): string {
+export function renderPage(markdown: string, request: MarkdownRequest): string {
+  const { audience, variant } = request;
   const { system } = variant;
+  const forRound = { ...request, edition: editionForGuidedWork(system.design) };
+  const roundMarkdown = audience === "candidate" ? renderMarkdown(forRound) : undefined;
   finishBuild();
   const assets = {
     script: readFileSync(PAGE_SCRIPT, "utf8"),
@@ -23,6 +30,6 @@ export function renderPage(markdown: string, { variant, audience }: MarkdownRequ
   return fillPage(assets, {
     title: escapeMarkup(`${system.title}: ${READERS[audience]}`),
     markdown: escapeMarkup(markdown),
-    data: stringifyPageData(pageData(system, audience, markdown)),
+    data: stringifyPageData({ ...pageData(system, audience, markdown), roundMarkdown }),
   });
 }
