@@ -1,4 +1,4 @@
-import type { WorksheetReport } from "../../../graders/designs/index.ts";
+import { challengeItemId, type WorksheetReport } from "../../../graders/designs/index.ts";
 import { challengeOf, isDisputed, undisputed } from "./next-step.ts";
 import type { ReportExtras } from "./whole-report.ts";
 
@@ -45,6 +45,10 @@ function claimTips(report: WorksheetReport): string[] {
       !isDisputed(report, id) &&
       faults.some((it) => it.isGate && it.isQuestion !== true && it.challenge === undefined),
   );
+  const unverified = design?.challenges.find(({ state }) => state === "on-your-word");
+  // This check only counts challenges, so the claim must name a challenge.
+  if (gate?.id === "challenges")
+    return unverified ? [claimTip(challengeItemId(unverified.id))] : [];
   const claim = expectations.find(
     ({ id, credit, ruling }) =>
       credit === 0 &&
@@ -55,6 +59,10 @@ function claimTips(report: WorksheetReport): string[] {
   return [
     gate === undefined
       ? `If kata missed a line, claim the points by adding:\n--accept ${claim}=<line>`
-      : `If kata has misjudged your design, claim the points by adding:\n--accept "${claim}=<line>: <reason>"`,
+      : claimTip(claim),
   ];
+}
+
+function claimTip(claim: string): string {
+  return `If kata has misjudged your design, claim the points by adding:\n--accept "${claim}=<line>: <reason>"`;
 }

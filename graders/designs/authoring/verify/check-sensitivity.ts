@@ -32,8 +32,8 @@ export async function checkSensitivity(
   const variant = createVariant(system);
   const render = (audience: Audience): string =>
     formats.render({ variant, audience, prefix: "decimal", hints: false, katas: [] });
-  const grade: Trial["grade"] = (sheet, hints = true) =>
-    formats.grade(system, sheet, { hints, threshold: PASS_MARK_PERCENT });
+  const grade: Trial["grade"] = (sheet, hints = true, edition) =>
+    formats.grade(system, sheet, { hints, threshold: PASS_MARK_PERCENT, edition });
   const [modelText, blank] = [render("answers"), render("candidate")];
   const model = parseWorksheet(modelText);
   const [checks, trial] = [formats.checksOf(system), { folder, model, blank, grade }];

@@ -71,6 +71,18 @@ export function checkWrongDesign(
   return unmet("says", `No parameter of the finding contains "${says}". They are: ${found}`);
 }
 
+/** Checks that a design that is wrong in an earlier edition still fails, or names a follow-up that its author is asked. */
+export function checkStillCaught(
+  { name, text }: AuthorsDesign,
+  report: WorksheetReport,
+): Problem[] {
+  const followUp = /^follow-up:\s*(\S+)/m.exec(text)?.[1];
+  if (!report.reached || report.design?.followUps?.some(({ id }) => id === followUp)) return [];
+  const message = `This design passes in edition ${report.edition}.`;
+  const fix = 'Draw the mistake. If only a tick shows it, add a line "follow-up: <question ID>".';
+  return [{ check: "designs", place: lineOfField(name, text, "fails"), message, fix }];
+}
+
 /** A finding's parameters, one per line, as in `guard=check`. */
 function paramsText({ params }: Finding): string {
   return Object.entries(params ?? {})

@@ -35,7 +35,7 @@ export interface Trial {
   readonly model: Worksheet;
   /** The text of a blank worksheet. */
   readonly blank: string;
-  readonly grade: (sheet: Worksheet, hints?: boolean) => WorksheetReport;
+  readonly grade: (sheet: Worksheet, hints?: boolean, edition?: number) => WorksheetReport;
 }
 
 export interface Sensitivity {
