@@ -1,6 +1,6 @@
 /* Designs: reading a sheet, calculating its design, judging it by the rules, and wording the findings. */
 
-export { type Diagnostic, diagnosticKey } from "./text/diagnostic.ts";
+export { type Diagnostic, diagnosticKey, stringParams } from "./text/diagnostic.ts";
 export { type Lesson, LESSONS } from "./text/lessons.ts";
 export { memoized } from "./text/memoized.ts";
 export type { Face } from "./text/message.ts";
@@ -63,6 +63,7 @@ export {
   type Box,
   capacityOf,
   type DesignNote,
+  type Hop,
   isAwaited,
   isSized,
   stepOf,
@@ -167,10 +168,16 @@ export type { Access, Click, TracePlace, Way } from "./sheet/trace/way.ts";
 export { isBesidePrevious, repeatOf, setRepeat, toggleParallel } from "./sheet/trace/wrap-steps.ts";
 
 export { boxesToSize } from "./calculate/boxes-to-size.ts";
-export { calculate, type Calculation } from "./calculate/calculation.ts";
+export { type BoxUse, calculate, type Calculation } from "./calculate/calculation.ts";
 export type { Cost } from "./calculate/cost.ts";
 export { scenariosOf } from "./calculate/events.ts";
 export type { Scenario } from "./calculate/scenario.ts";
+export { playScenario } from "./calculate/play-scenario.ts";
+export type { Route } from "./calculate/blueprint.ts";
+export { keysOf } from "./calculate/hot-keys.ts";
+export { type KeyUse, keyUsesOf } from "./rules/capacity/hot-keys.rule.ts";
+export { requestOf } from "./review/agenda/headline-of.ts";
+export { challengesOf } from "./task/default-challenges.ts";
 export { isPlaced } from "./calculate/regions.ts";
 
 export { MAX_EVENT_SECONDS } from "./incidents/incident.ts";
@@ -186,7 +193,7 @@ export { type ReportedFinding, findingsOf } from "./review/advice/findings.ts";
 export { basicsOf } from "./review/advice/basics.ts";
 export * from "./review/challenges/challenge-verdict.ts";
 export { editionForGuidedWork } from "./task/editions/task-in-edition.ts";
-export { loadSources } from "./calculate/load-sources.ts";
+export { amountText, loadSources } from "./calculate/load-sources.ts";
 export { type Loss, lossesOf } from "./review/advice/losses.ts";
 export { biggestImprovement, holdingsOf, remedyFor } from "./review/advice/remedies.ts";
 export { holdingsText } from "./review/advice/remedy-messages.ts";
@@ -238,7 +245,7 @@ export {
   readWorksheetText,
 } from "./review/read-worksheet-file.ts";
 export { isPartial, optionalRequests, blueprintFor } from "./review/verdict/blueprint-for.ts";
-export { calculateSheet } from "./review/verdict/calculate-sheet.ts";
+export { calculateInBudget, calculateSheet } from "./review/verdict/calculate-sheet.ts";
 export type { BoxVerdict, DesignVerdict, PathVerdict } from "./review/verdict/design-verdict.ts";
 export { CREDIT_WITHOUT_GATES, judgeDesign } from "./review/verdict/judge-design.ts";
 export { scenarioBehind } from "./review/verdict/tested-scenarios.ts";
@@ -270,7 +277,7 @@ export { findReplay } from "./replay/find-replay.ts";
 export type { Replay, ReplayStep, StoredValue } from "./replay/replay.ts";
 export { challengeItemId, isChallengeItem } from "./task/challenge-item.ts";
 export { challengeLine } from "./review/points/challenge-rulings.ts";
-export type { BlockedRun } from "./review/advice/blocked-runs.ts";
+export { type BlockedRun, blockedRunsOf } from "./review/advice/blocked-runs.ts";
 export type { FindingReplay } from "./review/advice/replays.ts";
 
 export { parseStageScript } from "./stage-script/parse-stage-script.ts";

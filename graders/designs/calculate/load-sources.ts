@@ -1,7 +1,9 @@
 import type { Blueprint, Route } from "./blueprint.ts";
 import type { Calculation } from "./calculation.ts";
 import { type Load, noLoad, pushLoad } from "./load.ts";
-import { requestRate, trafficOf } from "./traffic.ts";
+import { playScenario } from "./play-scenario.ts";
+import type { Scenario } from "./scenario.ts";
+import { type Conditions, requestRate, trafficOf } from "./traffic.ts";
 import { type Use, useOf } from "./use.ts";
 import { type Box, capacityOf, type Hop } from "../design/design.ts";
 import { percent } from "../quantity/figures.ts";
@@ -14,18 +16,27 @@ export interface LoadSource {
   readonly hop: Hop | undefined;
   /** The step's share of the box's load. */
   readonly share: number;
+  /** How much of the resource the step uses. */
+  readonly amount: number;
+  readonly resource: Use["resource"];
   /** Formats the calculation: `23 K requests/s × 200 per request = 4.6 M/s`. */
   readonly arithmetic: () => string;
 }
 
-/** The steps that load a box's bottleneck resource at the peak, largest first. */
-export function loadSources({ blueprint, loads, sizes }: Calculation, box: Box): LoadSource[] {
-  const size = sizes.get(box) ?? { shards: 1, copies: 1 };
-  const { resource, share: boxUse } = useOf(box, loads.peak.get(box) ?? noLoad(), size);
+/** The steps that load a box's bottleneck resource at the peak or in a scenario, largest first. */
+export function loadSources(
+  calculation: Calculation,
+  box: Box,
+  scenario: Scenario = {},
+): LoadSource[] {
+  const { blueprint } = calculation;
+  const { conditions, loads, uses } = playScenario(calculation, scenario);
+  const size = uses.find((it) => it.box === box)?.size ?? { shards: 1, copies: 1 };
+  const { resource, share: boxUse } = useOf(box, loads.get(box) ?? noLoad(), size);
   const counted: readonly (keyof Load)[] =
     resource === "requests" ? ["reads", "writes", "shardReads", "shardWrites"] : [resource];
   const steps: { route: Route; hop: Hop | undefined; load: Load }[] = [];
-  pushLoad(blueprint, {}, (route, hop) => {
+  pushLoad(blueprint, conditions, (route, hop) => {
     const load = noLoad();
     steps.push({ route, hop, load });
     return (target, what, amount) => {
@@ -43,9 +54,11 @@ export function loadSources({ blueprint, loads, sizes }: Calculation, box: Box):
       route,
       hop,
       share: weightOf(load) / total,
+      amount: amountOf(load),
+      resource,
       arithmetic: () =>
         equation(
-          hop ? factorsOf(blueprint, route, hop, box, resource) : [],
+          hop ? factorsOf(blueprint, route, hop, box, resource, conditions) : [],
           amountOf(load),
           resource,
         ),
@@ -72,9 +85,10 @@ function factorsOf(
   hop: Hop,
   box: Box,
   resource: Use["resource"],
+  conditions: Conditions,
 ): Factor[] {
-  const [rate, count] = [requestRate(blueprint, route, {}), blueprint.countOf(route, hop)];
-  const { share = 1, isMiss = false } = trafficOf(blueprint, route, {}).get(hop) ?? {};
+  const [rate, count] = [requestRate(blueprint, route, conditions), blueprint.countOf(route, hop)];
+  const { share = 1, isMiss = false } = trafficOf(blueprint, route, conditions).get(hop) ?? {};
   const { bytes } = blueprint.data(hop.name);
   const isCaller = resource === "requests" && hop.from === box && capacityOf(box).role === "logic";
   const factors: Factor[] = [

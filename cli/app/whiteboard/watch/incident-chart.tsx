@@ -23,7 +23,7 @@ export function IncidentChart({ result, tracks, player }: Props): ReactElement {
   return (
     <figure className="incident-figure">
       <IncidentTracks result={result} tracks={tracks} second={at} eventLabel={eventLabel(result)}>
-        {tracks[0]?.compared && <small>saved design</small>}
+        {tracks[0]?.compared && <small>before your change</small>}
         <input
           type="range"
           aria-label={`Time. After ${result.startSeconds} s: ${statementOf(result.happens)}`}

@@ -16,7 +16,7 @@ export function valueAt(series: readonly number[] | undefined, second: number): 
 
 /**
  * The tray's three tracks: the goodput, the load of the box that matters most, and the longest wait.
- * @param saved the run of the saved design, which is drawn for comparison unless it is the same
+ * @param saved the run before the user's changes, which is drawn for comparison unless it is the same
  */
 export function trayTracks(result: IncidentResult, saved: IncidentResult): Track[] {
   const length = Math.max(shownSecondsOf(result), shownSecondsOf(saved));

@@ -26,18 +26,20 @@ export function eventLabel({ event, happens }: IncidentResult): string {
 export function verdictText({ result, waitsFor }: PlayedIncident): string {
   const { exceeded, recoverySeconds, lostShare, longestDelaySeconds, limits } = result;
   const share = (value = 0): string => `${formatQuantity(100 * value, "ratio")}%`;
-  if (recoverySeconds === null) return "It does not recover.";
+  if (recoverySeconds === null) return "The system does not recover.";
   const recovery = secondsText(recoverySeconds);
   switch (exceeded[0]) {
     case "recoverySeconds":
       return `Recovery takes ${recovery}; the limit is ${secondsText(limits?.recoverySeconds ?? 0)}.`;
     case "lostShare":
-      return `It loses ${share(lostShare)}; the limit is ${share(limits?.lostShare)}.`;
+      return `The system loses ${share(lostShare)}; the limit is ${share(limits?.lostShare)}.`;
     case "delaySeconds":
       return `Messages wait ${secondsText(longestDelaySeconds)}; the limit is ${secondsText(limits?.delaySeconds ?? 0)}.`;
     default:
-      if (waitsFor !== null) return "It gets through, but Review still has a question.";
-      return recoverySeconds < 1 ? "It gets through." : `It recovers in ${recovery}.`;
+      if (waitsFor !== null) return "The result depends on an open question.";
+      return recoverySeconds < 1
+        ? "The system stays within its limits."
+        : `The system recovers in ${recovery}.`;
   }
 }
 

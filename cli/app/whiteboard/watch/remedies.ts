@@ -13,7 +13,6 @@ import {
   type Subject,
 } from "../../../../graders/designs/index.ts";
 import type { Whiteboard } from "../state/whiteboard.ts";
-import { incidentOf } from "./finding-animation.ts";
 
 /** A setting of the policy, as a switch. */
 export interface Remedy {
@@ -113,7 +112,7 @@ export function isFixableByPolicy(
   { subject, sheet }: Whiteboard,
   finding: ReportedFinding,
 ): boolean {
-  const id = incidentOf(finding);
+  const id = finding.check.split("incident.")[1];
   if (id === undefined || subject === undefined) return false;
   const played = playOn(subject, sheet.text, id);
   return "result" in played && switchesCanFix(subject, sheet.text, played);

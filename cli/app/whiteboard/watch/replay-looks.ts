@@ -20,20 +20,16 @@ export function replayLooks(
 
   const arrows = plainArrows(whiteboard).map((arrow): ArrowLook => {
     const own = played.filter(({ box, to }) => box === arrow.from && to === arrow.to);
-    if (step === undefined || !own.includes(step))
-      return focus.includes(arrow.from) && focus.includes(arrow.to)
-        ? arrow
-        : { ...arrow, state: "faint" };
+    if (own.length === 0) return { ...arrow, state: "faint" };
     const lanes = [...new Set(own.map(({ lane }) => lane))].toSorted((a, b) => a - b);
     const labels = lanes.map((it) => badgeOf(letterOf(it), { form: it > 0 ? "rival" : "step" }));
-    return { ...arrow, state: isFault(step) ? "wrong" : "lit", labels };
+    return { ...arrow, state: own.some(isFault) ? "wrong" : "lit", labels };
   });
-  const hasArrow = arrows.some(({ labels }) => labels.length > 0);
 
   const rowOf = (box: string, row: RowLook): RowLook => {
     const cell = cells[stored.findIndex((it) => it.box === box && it.data === row.name)];
     if (cell === undefined || step === undefined) return row;
-    const tone = cell.isWrong ? "bad" : cell.access && "strong";
+    const tone = cell.tone ?? (cell.access && "strong");
     // Show the letters of the two lanes, because the row has no room for both values.
     if (cell.lost !== undefined && isOverwrite(replay))
       return { ...row, tone, formerValue: letterOf(1 - step.lane), value: letterOf(step.lane) };
@@ -52,12 +48,8 @@ export function replayLooks(
       regions: undefined,
       rows: look.rows.map((row) => rowOf(name, row)),
       isDimmed: !focus.includes(name),
-      hasTwin: lanes.size > 1 && isOverwrite(replay),
-      halo: whole?.isWrong
-        ? "bad"
-        : step?.box === name && !hasArrow && !isDown
-          ? "strong"
-          : undefined,
+      hasTwin: lanes.size > 1 && (isOverwrite(replay) || replay.end.rule === "replay-write-kept"),
+      halo: whole?.tone ?? (step?.box === name && at < steps.length - 1 ? "strong" : look.halo),
       isDown,
       isFatal: isDown,
     };

@@ -5,9 +5,9 @@ export interface Cell {
   readonly value: string;
   /** The value that this step has destroyed. */
   readonly lost: string | undefined;
-  readonly isWrong: boolean;
+  readonly tone: "good" | "bad" | undefined;
   /** How the step accesses the value, if at all. */
-  readonly access: "read" | "write" | undefined;
+  readonly access: "read" | "write" | "blocked" | undefined;
 }
 
 const OVERWRITES = new Set(["replay-both-won", "replay-change-lost", "replay-row-replaced"]);
@@ -16,8 +16,15 @@ const READS = new Set([
   "replay-finds-free",
   "replay-finds-no-attempt",
   "replay-finds-no-work",
+  "replay-finds-work",
   "replay-drops-duplicate",
 ]);
+const BLOCKS = new Set(["replay-write-blocked", "replay-waits", "replay-finds-key"]);
+
+/** The step that stops the second write, or recovers from the crash. Undefined for a run that breaks the design. */
+export function blockingStep(replay: Replay & { blockedAt?: number }): ReplayStep | undefined {
+  return replay.steps[replay.blockedAt ?? -1];
+}
 
 export function isCrash({ rule }: ReplayStep): boolean {
   return rule === "replay-crashes" || rule === "replay-crashes-unanswered";
@@ -46,12 +53,17 @@ export function cellsAt(replay: Replay, at: number): Cell[] {
     // The last stored value is the request's required side effect. If unchanged, the effect is missing.
     const isOwed = index === stored.length - 1 && value === start;
     const isRead = READS.has(step.rule) && step.to === box && (dataOf(step) ?? data) === data;
-    return {
-      value,
-      lost: isLost ? before : undefined,
-      isWrong: isLost || (isLast && (isChanged || isOwed || dataOf(end) === data)),
-      access: isRead ? "read" : isChanged && !isFault(step) ? "write" : undefined,
-    };
+    const access = isRead ? "read" : isChanged && !isFault(step) ? "write" : undefined;
+    const lost = isLost ? before : undefined;
+    if (blockingStep(replay) === undefined) {
+      const isWrong = isLost || (isLast && (isChanged || isOwed || dataOf(end) === data));
+      return { value, lost, access, tone: isWrong ? "bad" : undefined };
+    }
+    const isBlocked =
+      BLOCKS.has(step.rule) &&
+      index === stored.findLastIndex((it) => [step.to, step.box].includes(it.box));
+    const tone = isLast && index === stored.length - 1 ? "good" : undefined;
+    return { value, lost, tone, access: access ?? (isBlocked ? "blocked" : undefined) };
   });
 }
 

@@ -1,58 +1,34 @@
-import type { ReactElement } from "react";
 import { type Replay, statementOf } from "../../../../graders/designs/index.ts";
-import { Button } from "../../../ui/parts/button.tsx";
-import { withCode } from "../findings/findings.tsx";
-import { useWhiteboard } from "../state/whiteboard.ts";
-import { PlayerButtons, usePlayer } from "./player.tsx";
+import type { EvidenceContext, EvidenceView } from "./evidence-view.ts";
+import type { Player, Timeline } from "./player.tsx";
 import { ReplayLanes } from "./replay-lanes.tsx";
 import { replayLooks } from "./replay-looks.ts";
-import { cellsAt } from "./replay-tape.ts";
-import { letterOf } from "./replay-words.ts";
-import { type Heading, WatchFrame } from "./watch-frame.tsx";
+import { blockingStep } from "./replay-tape.ts";
+import { inOwnNames, outcomeName } from "./replay-words.ts";
 
 const STEP_MS = 1500;
 
-interface Props {
-  readonly replay: Replay;
-  readonly heading: Heading;
-  readonly onFix: () => void;
+export function replayTimeline({ steps }: Replay): Timeline {
+  return { last: steps.length - 1, restsAt: steps.length - 1, tickMs: STEP_MS };
 }
 
-/** A race, a retry or a crash, step by step. */
-export function ReplayView({ replay, heading, onFix }: Props): ReactElement {
-  const whiteboard = useWhiteboard();
-  const { steps, stored, end } = replay;
-  const player = usePlayer(steps.length - 1, STEP_MS);
+/** A race, a retry or a crash, which either breaks the design or is blocked. */
+export function replayView(
+  { whiteboard, calculation, finding }: EvidenceContext,
+  run: Replay,
+  player: Player,
+): EvidenceView {
+  const replay = inOwnNames(run, calculation.blueprint);
   const { at, last } = player;
-  const step = steps[at];
-  const sentence = step && withCode(statementOf(step));
-  const values = cellsAt(replay, at).map(
-    ({ value }, index) => `${stored[index]?.data || stored[index]?.box}: ${value}.`,
-  );
-  return (
-    <WatchFrame
-      canvas={replayLooks(whiteboard, replay, at)}
-      heading={heading}
-      actions={
-        <>
-          <Button variant="primary" onClick={onFix}>
-            Fix it
-          </Button>
-          <PlayerButtons player={player} />
-        </>
-      }
-    >
-      <div className="replay" data-current-lane={step?.lane}>
-        <ReplayLanes replay={replay} player={player} />
-        <p role="status">
-          <span className="visually-hidden">
-            Step {at + 1} of {steps.length}, lane {letterOf(step?.lane ?? 0)}.{" "}
-            {at === last && sentence}{" "}
-          </span>
-          {at === last ? <b>{withCode(statementOf(end))}</b> : sentence}
-          <span className="visually-hidden"> {values.join(" ")}</span>
-        </p>
-      </div>
-    </WatchFrame>
-  );
+  const blocking = blockingStep(replay);
+  const outcome = blocking ? [blocking, replay.end] : [replay.end];
+  const told = at < last ? replay.steps.slice(at, at + 1) : outcome;
+  const assumedLines = finding?.assumes?.steps.map(({ line }) => line) ?? [];
+  return {
+    ...replayLooks(whiteboard, replay, at),
+    tone: at < last ? undefined : blocking ? "good" : "bad",
+    title: at < last ? `Step ${at + 1} of ${last + 1}` : outcomeName(replay, finding),
+    sentence: told.map((it) => statementOf(it)).join(" "),
+    body: <ReplayLanes replay={replay} player={player} assumedLines={assumedLines} />,
+  };
 }

@@ -6,6 +6,31 @@ import {
   type Replay,
   type ReplayStep,
 } from "../../../../graders/designs/index.ts";
+import { blockingStep } from "./replay-tape.ts";
+
+/** The field's name for an outcome, by the rule of a finding or of a run's end. */
+const OUTCOMES: Readonly<Partial<Record<Diagnostic["rule"], string>>> = {
+  "dual-write": "Dual write",
+  "split-commit": "Partial commit",
+  "replay-both-won": "Race condition",
+  "replay-change-lost": "Lost update",
+  "replay-row-replaced": "ID collision",
+  "replay-not-unique": "Duplicate row",
+  "replay-written-twice": "Duplicate write",
+  "replay-called-twice": "Duplicate call",
+  "replay-done-unfinished": "Marked done too early",
+  "replay-acted-on-nothing": "Published before commit",
+  "replay-write-kept": "No conflict",
+  "replay-happened-once": "The duplicate is blocked",
+  "replay-work-finished": "Recovered",
+  "replay-nothing-half-done": "All or nothing",
+};
+
+export function outcomeName(replay: Replay, finding: Diagnostic | undefined): string {
+  const step = blockingStep(replay);
+  if (step?.rule === "replay-write-blocked") return `${letterOf(step.lane)}'s write is blocked`;
+  return (finding && OUTCOMES[finding.rule]) ?? OUTCOMES[replay.end.rule] ?? "Lost work";
+}
 
 export function letterOf(lane: number): string {
   return "ABC".charAt(lane);
@@ -43,6 +68,11 @@ const ACTIONS: Readonly<Partial<Record<Diagnostic["rule"], string>>> = {
   "replay-runs-again": "runs again",
   "replay-sends": "sends",
   "replay-takes": "takes the row",
+  "replay-write-blocked": "write rejected",
+  "replay-waits": "waits",
+  "replay-picks-other-id": "picks another ID",
+  "replay-finds-key": "sees a duplicate",
+  "replay-finds-work": "finds the work",
 };
 
 /** The box that performs a step. A delivery is attributed to the consumer, not to the queue. */

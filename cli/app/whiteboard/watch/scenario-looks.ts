@@ -1,6 +1,25 @@
+import { type Scenario, whatIf } from "../../../../graders/designs/index.ts";
 import { type ArrowLook, plainArrows } from "../board/arrow-look.ts";
 import { type BoxLook, boxLook } from "../board/box-look.ts";
 import type { Whiteboard } from "../state/whiteboard.ts";
+import type { EvidenceContext, EvidenceView } from "./evidence-view.ts";
+
+/** The board with its gauges in a scenario, and a halo on one box. Only the finding on show colors a box. */
+export function looksIn(
+  { whiteboard, calculation, finding }: EvidenceContext,
+  scenario: Scenario,
+  box: string | undefined,
+): Pick<EvidenceView, "boxes" | "arrows"> {
+  const { ui, run, outcome } = whiteboard;
+  const { boxes, arrows } = scenarioLooks({
+    ...whiteboard,
+    ui: { ...ui, scenario },
+    run: run && { ...run, findings: finding ? [finding] : [] },
+    outcome: outcome && whatIf(calculation, scenario),
+  });
+  const halo = finding?.box === box ? "bad" : "strong";
+  return { boxes: boxes.map((it) => (it.name === box ? { ...it, halo } : it)), arrows };
+}
 
 /** The board under the current scenario. A failing box shows its size, and the arrows into it are red. */
 export function scenarioLooks(whiteboard: Whiteboard): { boxes: BoxLook[]; arrows: ArrowLook[] } {

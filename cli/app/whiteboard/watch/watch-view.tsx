@@ -1,35 +1,35 @@
-import { type ReactNode, useState } from "react";
+import type { ReactElement } from "react";
 import type { ReportedFinding } from "../../../../graders/designs/index.ts";
-import { useWhiteboard, type Whiteboard } from "../state/whiteboard.ts";
-import { EventView } from "./event-view.tsx";
-import { IncidentView } from "./incident-view.tsx";
-import { ReplayView } from "./replay-view.tsx";
-import { animationOf } from "./finding-animation.ts";
-import type { Heading } from "./watch-frame.tsx";
+import { Button } from "../../../ui/parts/button.tsx";
+import { Canvas } from "../canvas/canvas.tsx";
+import { useDispatch } from "../state/use-ui.ts";
+import type { Whiteboard } from "../state/whiteboard.ts";
+import { pageOfFinding } from "./choose-evidence.ts";
+import { useEvidence } from "./use-evidence.tsx";
 
 interface Props {
-  readonly finding: ReportedFinding;
-  /** The finding's number, headline and sentence, as on its card. */
-  readonly number: number;
-  readonly headline: string;
-  readonly text: string;
-  readonly onFix: () => void;
+  readonly finding?: ReportedFinding;
+  readonly number?: number;
+  readonly headline?: string;
+  readonly text?: string;
+  readonly onFix?: () => void;
   readonly onClose: () => void;
 }
 
-/** Whether a finding has a replay, an incident or an event to show. */
-export function canWatch(whiteboard: Whiteboard, finding: ReportedFinding): boolean {
-  return animationOf(whiteboard, finding) !== undefined;
+export function canWatch({ run }: Whiteboard, finding: ReportedFinding): boolean {
+  const page = run?.calculation && pageOfFinding(run.calculation, finding);
+  return page !== undefined && page.kind !== "path";
 }
 
-/** Animates a finding. It has its own canvas, so it replaces the whole stage. */
-export function WatchView({ finding, number, headline, text, onFix, onClose }: Props): ReactNode {
-  const whiteboard = useWhiteboard();
-  const [animation] = useState(() => animationOf(whiteboard, finding));
-  const tone = finding.isGate ? "bad" : "warn";
-  const heading: Heading = { seal: number, tone, title: headline, text, onClose };
-  const shared = { heading, onFix };
-  if (animation?.kind === "replay") return <ReplayView {...animation} {...shared} />;
-  if (animation?.kind === "incident") return <IncidentView {...animation} {...shared} />;
-  return animation && <EventView {...animation} {...shared} finding={finding} />;
+/** The evidence for a finding, or else the experiments, in place of the whole stage. */
+export function WatchView({ finding, onFix, onClose }: Props): ReactElement {
+  const { canvas, tray } = useEvidence({ finding, isExperiment: finding === undefined });
+  return (
+    <Canvas {...canvas} bottomPx={280} onBoxClick={useDispatch().selectBox}>
+      <section className="tray">
+        <Button onClick={onFix ?? onClose}>{onFix ? "Fix it" : "Done"}</Button>
+        {tray}
+      </section>
+    </Canvas>
+  );
 }

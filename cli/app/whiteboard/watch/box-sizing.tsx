@@ -1,0 +1,34 @@
+import { type ReactNode, useState } from "react";
+import {
+  blueprintFor,
+  type Box,
+  calculate,
+  isAboutSize,
+  parseWorksheet,
+  resizeBox,
+  sizeArithmetic,
+} from "../../../../graders/designs/index.ts";
+import { shownVerdict } from "../board/box-look.ts";
+import { useWhiteboard } from "../state/whiteboard.ts";
+import { billText } from "../words/bill-text.ts";
+import { Arithmetic, type ArithmeticRow } from "./arithmetic.tsx";
+
+/** How kata would size a box. That gives the size away, so it is offered only once the size works. */
+export function BoxSizing({ box }: { readonly box: Box }): ReactNode {
+  const { subject, run, sheet } = useWhiteboard();
+  const [isOpen, setOpen] = useState(false);
+  const cost = run?.calculation?.costs.get(box);
+  const isWrong = run?.findings.some((it) => it.box === box.name && isAboutSize(it));
+  if (!subject || !cost || isWrong || !shownVerdict(run?.report.design, box.name)?.size)
+    return null;
+  const rows = (): ArithmeticRow[] => {
+    const unsized = blueprintFor(subject, parseWorksheet(resizeBox(sheet.text, box, undefined)));
+    return [...sizeArithmetic(calculate(unsized), box.name), ["Your cost", billText(cost)]];
+  };
+  return (
+    <details onToggle={({ currentTarget }) => setOpen(currentTarget.open)}>
+      <summary>How kata would size it</summary>
+      {isOpen && <Arithmetic rows={rows()} />}
+    </details>
+  );
+}

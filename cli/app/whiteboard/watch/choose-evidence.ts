@@ -1,0 +1,151 @@
+import {
+  type BlockedRun,
+  blockedRunsOf,
+  type Calculation,
+  challengesOf,
+  type ChallengeVerdict,
+  findReplay,
+  isAboutSize,
+  type KeyUse,
+  keyUsesOf,
+  readSheet,
+  type Replay,
+  type ReportedFinding,
+  requestOf,
+  type Route,
+  type Scenario,
+  scenarioBehind,
+  scenariosOf,
+  stringParams,
+} from "../../../../graders/designs/index.ts";
+import type { Run } from "../state/run-sheet.ts";
+import type { Whiteboard } from "../state/whiteboard.ts";
+
+/** One page of the tray. Its `id` is unique among a challenge's pages of that kind. */
+export type EvidencePage = { readonly id: string } & (
+  | { readonly kind: "replay"; readonly replay: Replay; readonly blocked?: BlockedRun }
+  | { readonly kind: "load"; readonly scenario: Scenario; readonly requests?: readonly string[] }
+  | { readonly kind: "hotKey"; readonly use: KeyUse }
+  | { readonly kind: "path" | "latency"; readonly route: Route }
+  | { readonly kind: "incident" | "cost" }
+);
+
+export const PEAK_PAGE: EvidencePage = { kind: "load", id: "peak", scenario: {} };
+
+const INCIDENT = "incident.";
+const LOAD_CHECKS = new Set(
+  "peak sizes machine zone region coldCache slowProvider hotKey".split(" "),
+);
+const blockedRuns = new WeakMap<Run, BlockedRun[]>();
+
+/** The page that demonstrates a finding. Undefined if the finding has no place in the design. */
+export function pageOfFinding(
+  calculation: Calculation,
+  finding: ReportedFinding,
+): EvidencePage | undefined {
+  const { blueprint } = calculation;
+  const { check, line, box, topic } = finding;
+  if (check.startsWith(INCIDENT)) return { kind: "incident", id: check.slice(INCIDENT.length) };
+  const replay = findReplay(blueprint, finding);
+  if (replay !== undefined) return { kind: "replay", id: `${check} ${line}`, replay };
+  if (topic === "cost") return { kind: "cost", id: "" };
+  const use = keyUsesOf(calculation).find((it) => it.line === line && it.rule === finding.rule);
+  if (use !== undefined) return hotKeyPage(use);
+  const atStep = blueprint.routes.find(({ hops }) => hops.some((hop) => hop.line === line));
+  if (box !== undefined && (isAboutSize(finding) || (LOAD_CHECKS.has(check) && !atStep)))
+    return { kind: "load", id: check, scenario: scenarioBehind(finding, calculation) };
+  const names = stringParams(finding);
+  const route =
+    atStep ??
+    blueprint.route(requestOf(blueprint, finding)) ??
+    blueprint.routes.find((it) => it.line === line) ??
+    blueprint.routes.find(({ hops }) => hops.some(({ name }) => names.includes(name)));
+  return route && routePage(check === "latency" ? "latency" : "path", route);
+}
+
+/** What a challenge has withstood, in the order of what it covers, and then the paths of its requests. */
+export function pagesOfChallenge(
+  whiteboard: Whiteboard,
+  calculation: Calculation,
+  { id, state, reasons }: ChallengeVerdict,
+): EvidencePage[] {
+  const { blueprint } = calculation;
+  const challenge = challengesOf(blueprint.task).find((it) => it.id === id);
+  if (challenge === undefined) return [];
+  const paths = challenge.requests
+    .flatMap((it) => blueprint.route(it) ?? [])
+    .map((route) => routePage("path", route));
+  // Each edit puts off the incidents for a moment, during which the tray must not change pages.
+  if (state !== "passed" && reasons[0]?.rule !== "incident-not-checked") return paths;
+  const runs = blockedPages(whiteboard, id);
+  const pages: EvidencePage[] = [];
+  for (const { findings, in: requests = challenge.requests } of challenge.covers)
+    for (const name of findings) {
+      if (["race", "retry", "crash", "ids"].includes(name)) pages.push(...runs);
+      else if (["delivery", "freshness"].includes(name)) pages.push(...paths);
+      else pages.push(...measuredPages(calculation, name, requests));
+    }
+  pages.push(...runs, ...paths);
+  return [...new Map(pages.map((page) => [keyOf(page), page])).values()];
+}
+
+export function keyOf({ kind, id }: EvidencePage): string {
+  return `${kind} ${id}`;
+}
+
+/** Words that describe a page. After a fix, the page that shares the most words with the failure is the same run. */
+export function traitsOf(page: EvidencePage, finding?: ReportedFinding): string[] {
+  const { blocked } = page.kind === "replay" ? page : {};
+  const about = finding ?? (blocked && { ...blocked.finding, check: blocked.check });
+  return [
+    keyOf(page),
+    page.kind,
+    ...(about ? [about.check, about.rule, ...stringParams(about)] : []),
+  ];
+}
+
+function blockedPages({ run, subject, sheet }: Whiteboard, id: string): EvidencePage[] {
+  if (subject === undefined || !run?.report.design) return [];
+  const runs =
+    blockedRuns.get(run) ??
+    blockedRunsOf(subject, readSheet(sheet.text).worksheet, run.report.design);
+  blockedRuns.set(run, runs);
+  return runs
+    .filter(({ challenge }) => challenge === id)
+    .map((it) => ({ kind: "replay", id: `${it.check} ${it.line}`, replay: it, blocked: it }));
+}
+
+/** The pages with figures for a check or a topic. */
+function measuredPages(
+  calculation: Calculation,
+  name: string,
+  requests: readonly string[],
+): EvidencePage[] {
+  const { blueprint, loads } = calculation;
+  const incident = name.slice(INCIDENT.length);
+  if (name.startsWith(INCIDENT) && blueprint.task.incidents?.[incident])
+    return [{ kind: "incident", id: incident }];
+  if (name === "load" || name === "peak")
+    return [{ kind: "load", id: "peak", scenario: {}, requests }];
+  if (name === "cost") return [{ kind: "cost", id: "" }];
+  if (name === "latency")
+    return blueprint.routes
+      .filter(({ request = "", task }) => requests.includes(request) && task?.maxLatency)
+      .map((route) => routePage("latency", route));
+  const uses = name === "hotKey" ? keyUsesOf(calculation) : [];
+  const limited = uses.filter(
+    (it) => requests.includes(it.hotKey.request) && it.params.limit < Infinity,
+  );
+  if (limited.length > 0) return limited.map(hotKeyPage);
+  return scenariosOf(loads, name === "machine" ? "zone" : name)
+    .filter(({ hotRequest }) => hotRequest === undefined || requests.includes(hotRequest))
+    .map((scenario) => ({ kind: "load", id: name, scenario, requests }));
+}
+
+function hotKeyPage(use: KeyUse): EvidencePage {
+  return { kind: "hotKey", id: `${use.hotKey.step} ${use.box}`, use };
+}
+
+function routePage(kind: "path" | "latency", route: Route): EvidencePage {
+  return { kind, id: route.request ?? String(route.line), route };
+}

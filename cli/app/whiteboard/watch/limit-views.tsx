@@ -1,0 +1,117 @@
+import {
+  amountText,
+  dollars,
+  duration,
+  inOwnWords,
+  type KeyUse,
+  keysOf,
+  type Route,
+  statementOf,
+  sum,
+  whatIf,
+} from "../../../../graders/designs/index.ts";
+import { withCode } from "../findings/findings.tsx";
+import { Bars } from "./bars.tsx";
+import type { EvidenceContext, EvidenceView } from "./evidence-view.ts";
+import { hopText, labelOf, pathLooks } from "./path-view.tsx";
+import { looksIn } from "./scenario-looks.ts";
+
+/** One key's traffic against the limit for a key. The load of whole boxes is left out, since it would seem to disagree. */
+export function hotKeyView(
+  { whiteboard, calculation: { blueprint }, finding }: EvidenceContext,
+  use: KeyUse,
+): EvidenceView {
+  const { box, data, perSecond, limit } = inOwnWords(blueprint, use).params;
+  const key = keysOf(blueprint, use.hotKey).join(" and ") || "key";
+  const calls = use.rule === "hot-key-reads" ? "Reads" : "Writes";
+  const hops = blueprint.route(use.hotKey.request)?.hops ?? [];
+  const tone = perSecond <= limit ? "good" : finding ? "bad" : "warn";
+  const bar = {
+    label: `${calls} of one ${key} in ${data}`,
+    share: perSecond / limit,
+    amount: perSecond,
+  };
+  return {
+    ...pathLooks(
+      whiteboard,
+      hops,
+      hops.filter(({ line }) => line === use.line),
+      tone,
+    ),
+    tone,
+    title: `Hot key: one ${key} in \`${data}\``,
+    sentence: use.hotKey.story,
+    body: (
+      <Bars
+        bars={[bar]}
+        format={(it) => amountText(it)}
+        limit={`Limit for one key: ${amountText(limit)}`}
+      >
+        {tone !== "good" && withCode(statementOf(inOwnWords(blueprint, use)))} One key lives on one
+        shard of {box}, so more shards do not raise this limit.
+      </Bars>
+    ),
+  };
+}
+
+/** A request's time by step, against its limit. Undefined if no user waits for the request. */
+export function latencyView(
+  { whiteboard, calculation }: EvidenceContext,
+  route: Route,
+): EvidenceView | undefined {
+  const { latency } =
+    whatIf(calculation, {}).paths.find((it) => it.request === route.request) ?? {};
+  if (latency === undefined) return undefined;
+  const { ms, limitMs, msByLine } = latency;
+  const waits = [...msByLine].flatMap(([line, amount]) => {
+    const hop = route.hops.find((it) => it.line === line);
+    return hop && amount > 0 ? { label: `${hop.to.name}: ${hopText(hop)}`, amount } : [];
+  });
+  const internetMs = ms - sum(waits.map(({ amount }) => amount));
+  if (internetMs >= 1) waits.push({ label: "Internet round trip", amount: internetMs });
+  const bars = waits.map((it) => ({ ...it, share: it.amount / limitMs }));
+  const isSlow = ms > limitMs;
+  const [slowestLine] = msByLine.keys();
+  const marked = route.hops.filter(({ line }) => isSlow && line === slowestLine);
+  return {
+    ...pathLooks(whiteboard, route.hops, marked, "bad"),
+    tone: isSlow ? "bad" : "good",
+    title: isSlow ? "High latency" : "Fast enough",
+    sentence: `“${labelOf(route)}” takes ${duration(ms)} at the peak.`,
+    body: (
+      <Bars bars={bars} format={(it) => duration(it)} limit={`Limit: ${duration(limitMs)}`}>
+        Only the steps that the user waits for count.
+      </Bars>
+    ),
+  };
+}
+
+/** The monthly bill by box. A budget covers only the machines. */
+export function costView(context: EvidenceContext): EvidenceView {
+  const {
+    calculation: { blueprint, costs, budget },
+    finding,
+  } = context;
+  const bills = [...costs].map(([box, { machines, data }]) => ({
+    label: box.name,
+    amount: budget ? machines : machines + data,
+  }));
+  const total = sum(bills.map(({ amount }) => amount));
+  const limit = budget?.dollarsPerMonth ?? total;
+  const bars = bills
+    .filter(({ amount }) => amount > 0)
+    .map((it) => ({ ...it, share: it.amount / limit }));
+  return {
+    ...looksIn(context, {}, finding?.box),
+    tone: finding ? "bad" : "good",
+    title: total > limit ? "Over budget" : "Cost",
+    sentence: finding ? statementOf(inOwnWords(blueprint, finding)) : `${dollars(total)} a month.`,
+    body: (
+      <Bars
+        bars={bars}
+        format={(it) => `${dollars(it)} a month`}
+        limit={budget && `Budget for machines: ${dollars(limit)}`}
+      />
+    ),
+  };
+}

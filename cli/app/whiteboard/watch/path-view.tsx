@@ -1,0 +1,107 @@
+import {
+  type ChallengeVerdict,
+  type Hop,
+  inOwnWords,
+  type ReportedFinding,
+  type Route,
+  statementOf,
+  stringParams,
+} from "../../../../graders/designs/index.ts";
+import type { Tone } from "../../../ui/parts/tone.ts";
+import { type ArrowLook, plainArrows } from "../board/arrow-look.ts";
+import { type BoxLook, plainBox } from "../board/box-look.ts";
+import type { Whiteboard } from "../state/whiteboard.ts";
+import type { EvidenceContext, EvidenceView } from "./evidence-view.ts";
+
+/** A request as a strip of steps, with the place of the finding marked. */
+export function pathView(
+  { whiteboard, calculation, finding }: EvidenceContext,
+  route: Route,
+  challenge: ChallengeVerdict | undefined,
+): EvidenceView {
+  const { hops } = route;
+  const marked = finding ? hopsOf(finding, hops) : [];
+  const tone = finding?.isQuestion === true ? "warn" : "bad";
+  const said = finding ?? challenge?.reasons[0];
+  const isPassed = challenge?.state === "passed";
+  const steps = hops.map((hop, at) => (
+    <li
+      key={at}
+      data-tone={marked.includes(hop) ? tone : undefined}
+      aria-current={marked.includes(hop) && "step"}
+    >
+      <small translate="no">
+        {hop.from === hop.to ? hop.to.name : `${hop.from.name} → ${hop.to.name}`}
+      </small>{" "}
+      {hopText(hop)}
+    </li>
+  ));
+  const { lacksStep } = finding ?? {};
+  if (
+    lacksStep?.request === (route.request ?? "") ||
+    route.missingSteps.length > 0 ||
+    hops.length === 0
+  ) {
+    const gap = (
+      <li key="gap" className="missing" data-tone={finding && tone}>
+        {hops.length === 0 ? "Not traced yet" : "A step is missing"}
+      </li>
+    );
+    steps.splice(lacksStep?.before ? hops.indexOf(lacksStep.before) : hops.length, 0, gap);
+  }
+  return {
+    ...pathLooks(whiteboard, hops, marked, tone),
+    tone: finding ? tone : isPassed ? "good" : undefined,
+    title: labelOf(route),
+    sentence: said
+      ? statementOf(inOwnWords(calculation.blueprint, said))
+      : "kata followed these steps.",
+    body: <ol className="evidence-path">{steps}</ol>,
+  };
+}
+
+/** The board with these steps lit, and some of them marked in a tone. */
+export function pathLooks(
+  whiteboard: Whiteboard,
+  hops: readonly Hop[],
+  marked: readonly Hop[],
+  tone: Tone,
+): Pick<EvidenceView, "boxes" | "arrows" | "focus"> {
+  const focus = hops.length > 0 ? hops.flatMap(({ from, to }) => [from.name, to.name]) : undefined;
+  const boxes = whiteboard.board.boxes.map((box): BoxLook => {
+    const look = plainBox(whiteboard, box);
+    const data = marked.filter(({ to }) => to.name === box.name).map((it) => it.ownName ?? it.name);
+    return {
+      ...look,
+      isDimmed: focus?.includes(box.name) === false,
+      halo: data.length > 0 ? tone : look.halo,
+      rows: look.rows.map((row) => (data.includes(row.name) ? { ...row, tone } : row)),
+    };
+  });
+  const arrows = plainArrows(whiteboard).map((arrow): ArrowLook => {
+    const isOn = ({ from, to }: Hop): boolean => from.name === arrow.from && to.name === arrow.to;
+    if (tone === "bad" && marked.some(isOn)) return { ...arrow, state: "wrong" };
+    return focus ? { ...arrow, state: hops.some(isOn) ? "lit" : "faint" } : arrow;
+  });
+  return { boxes, arrows, focus };
+}
+
+export function labelOf({ task, hops }: Route): string {
+  return task?.label ?? `Background job of ${hops[0]?.from.name ?? "a server"}`;
+}
+
+/** A step in a word or two, without its boxes. */
+export function hopText({ verb, name, ownName = name, isDelete }: Hop): string {
+  if (verb === "read" || verb === "write") return `${isDelete ? "delete" : verb} ${ownName}`;
+  if (verb === "work") return `run ${name}`;
+  return verb === "pass" || verb === "visit" ? "call" : verb;
+}
+
+/** The steps in a finding's line, or else those with the data that it names. */
+function hopsOf(finding: ReportedFinding, hops: readonly Hop[]): Hop[] {
+  const atLine = hops.filter(({ line }) => line === finding.line);
+  const names = stringParams(finding);
+  return atLine.length > 0
+    ? atLine
+    : hops.filter(({ name }) => name !== "" && names.includes(name));
+}

@@ -1,0 +1,146 @@
+import { type ReactNode, useMemo, useState } from "react";
+import {
+  type BlockedRun,
+  calculateInBudget,
+  type ChallengeVerdict,
+  type ReportedFinding,
+} from "../../../../graders/designs/index.ts";
+import { useWindowEvent } from "../../controls/use-window-event.ts";
+import { plainArrows } from "../board/arrow-look.ts";
+import { plainBox } from "../board/box-look.ts";
+import { useWhiteboard, type Whiteboard } from "../state/whiteboard.ts";
+import {
+  type EvidencePage,
+  keyOf,
+  pageOfFinding,
+  pagesOfChallenge,
+  PEAK_PAGE,
+  traitsOf,
+} from "./choose-evidence.ts";
+import { EvidenceTray, Pager } from "./evidence-tray.tsx";
+import type { EvidenceContext, EvidenceView } from "./evidence-view.ts";
+import { experimentView } from "./experiment.tsx";
+import { incidentView, useIncident } from "./incident-view.tsx";
+import { costView, hotKeyView, latencyView } from "./limit-views.tsx";
+import { loadView } from "./load-view.tsx";
+import { pathView } from "./path-view.tsx";
+import { PlayerButtons, usePlayer } from "./player.tsx";
+import { replayTimeline, replayView } from "./replay-view.tsx";
+
+interface Shown {
+  readonly challenge?: ChallengeVerdict | undefined;
+  readonly finding?: ReportedFinding | undefined;
+  readonly isExperiment?: boolean;
+}
+
+export interface Evidence {
+  readonly canvas: Pick<EvidenceView, "boxes" | "arrows" | "focus"> & {
+    readonly children?: ReactNode;
+  };
+  readonly tray: ReactNode;
+  /** The blocked run on show. */
+  readonly blocked?: BlockedRun | undefined;
+}
+
+const NARROW = "(width < 1200px)";
+
+/** The evidence for a finding or a challenge: what the tray holds, and how the board looks with it. */
+export function useEvidence({ isExperiment = false, ...shown }: Shown): Evidence {
+  const whiteboard = useWhiteboard();
+  const { challenge, finding } = isExperiment ? {} : shown;
+  const context = useMemo(() => contextOf(whiteboard, finding), [whiteboard, finding]);
+  const pages = useMemo(
+    () => (context ? pagesOf(context, challenge, isExperiment) : []),
+    [context, challenge, isExperiment],
+  );
+  const [page, turnTo] = usePage(pages, challenge?.id ?? finding?.check ?? "", context?.finding);
+  const incident = useIncident(page.kind === "incident" ? page.id : undefined);
+  const player = usePlayer(
+    `${keyOf(page)} ${finding?.rule}`,
+    page.kind === "replay" ? replayTimeline(page.replay) : incident?.timeline,
+  );
+  const [isNarrow, setNarrow] = useState(() => matchMedia(NARROW).matches);
+  useWindowEvent("resize", () => setNarrow(matchMedia(NARROW).matches));
+
+  if (context === undefined) {
+    const boxes = whiteboard.board.boxes.map((box) => plainBox(whiteboard, box));
+    return { canvas: { boxes, arrows: plainArrows(whiteboard) }, tray: null };
+  }
+  const viewOfPage = (): EvidenceView => {
+    switch (page.kind) {
+      case "replay":
+        return replayView(context, page.replay, player);
+      case "incident":
+        return incidentView(context, incident, player);
+      case "load":
+        return isExperiment
+          ? experimentView(context, turnTo)
+          : loadView(context, page.scenario, page.requests);
+      case "hotKey":
+        return hotKeyView(context, page.use);
+      case "latency":
+        return latencyView(context, page.route) ?? pathView(context, page.route, challenge);
+      case "cost":
+        return costView(context);
+      case "path":
+        return pathView(context, page.route, challenge);
+    }
+  };
+  const view = viewOfPage();
+  return {
+    canvas: { boxes: view.boxes, arrows: view.arrows, focus: isNarrow ? view.focus : undefined },
+    tray: (
+      <EvidenceTray view={view} assumes={finding?.assumes}>
+        {player.last > 0 && <PlayerButtons player={player} />}
+        {pages.length > 1 && <Pager pages={pages} page={page} onTurn={turnTo} />}
+      </EvidenceTray>
+    ),
+    blocked: page.kind === "replay" ? page.blocked : undefined,
+  };
+}
+
+function contextOf(
+  whiteboard: Whiteboard,
+  finding: ReportedFinding | undefined,
+): EvidenceContext | undefined {
+  const { subject, run } = whiteboard;
+  const { calculation } = run ?? {};
+  if (subject === undefined || calculation === undefined) return undefined;
+  if (finding?.assumes === undefined) return { whiteboard, calculation, finding };
+  const { assumes, label } = finding;
+  return {
+    whiteboard,
+    calculation: calculateInBudget(subject, calculation.blueprint.assuming([assumes])),
+    finding: { ...assumes.breaks, label, assumes },
+  };
+}
+
+function pagesOf(
+  { whiteboard, calculation, finding }: EvidenceContext,
+  challenge: ChallengeVerdict | undefined,
+  isExperiment: boolean,
+): EvidencePage[] {
+  const incidents = Object.keys(calculation.blueprint.task.incidents ?? {});
+  if (isExperiment)
+    return [PEAK_PAGE, ...incidents.map((id) => ({ kind: "incident", id }) as const)];
+  const page = finding && pageOfFinding(calculation, finding);
+  if (page !== undefined) return [page];
+  return challenge ? pagesOfChallenge(whiteboard, calculation, challenge) : [];
+}
+
+/** The page that is most like what a challenge last showed, so that a fix leads to the same run. */
+function usePage(
+  pages: readonly EvidencePage[],
+  challenge: string,
+  finding: ReportedFinding | undefined,
+): [EvidencePage, (page: EvidencePage) => void] {
+  const [lastShown, setLastShown] = useState<Record<string, readonly string[]>>({});
+  const wanted = lastShown[challenge] ?? [];
+  const likeness = (page: EvidencePage): number =>
+    wanted.filter((it) => traitsOf(page).includes(it)).length;
+  const [page = PEAK_PAGE] = pages.toSorted((a, b) => likeness(b) - likeness(a));
+  const turnTo = (next: EvidencePage): void =>
+    setLastShown({ ...lastShown, [challenge]: traitsOf(next, finding) });
+  if (finding !== undefined && traitsOf(page, finding).join() !== wanted.join()) turnTo(page);
+  return [page, turnTo];
+}
