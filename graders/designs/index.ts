@@ -158,6 +158,7 @@ export { inferredSteps } from "./sheet/trace/calls.ts";
 export { callersOf, setCaller, writeToRelay } from "./sheet/trace/change-caller.ts";
 export { canHold, replyBefore, setHeld, setReplyFirst } from "./sheet/trace/edit-calls.ts";
 export { branchOf, canSet, setBranch, setMiss, setTimer } from "./sheet/trace/edit-frames.ts";
+export * from "./sheet/line/index.ts";
 export { cacheReads } from "./sheet/trace/cache-reads.ts";
 export { clicksInFront } from "./sheet/trace/copy-first.ts";
 export { findOtherWays, findWays } from "./sheet/trace/find-ways.ts";

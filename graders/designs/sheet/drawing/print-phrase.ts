@@ -36,16 +36,25 @@ function printPart({ words, pairs = [] }: MessagePart, at: number): string | und
   const [verb] = [...WRITE_VERBS].find(([, mode]) => mode === left.get("mode")) ?? [];
   const hasVerb = verb !== undefined && words.startsWith("write ") && left.size > 1;
   if (hasVerb) left.delete("mode");
+  const clauses = takeClauses(left);
+  if (left.size > 0) return undefined;
+  if (!isOperation || words === "") return clauses.join(", ").replace(/^and /, "");
+  return `${hasVerb ? words.replace("write", verb) : words} ${clauses.join(", ")}`;
+}
+
+/** The phrases that state these attributes. Only the attributes without a phrase stay in `left`. */
+export function takeClauses(
+  left: Map<string, string>,
+  phrases: readonly Phrase[] = SPECIFIC_FIRST,
+): string[] {
   const clauses: string[] = [];
-  for (const phrase of SPECIFIC_FIRST) {
+  for (const phrase of phrases) {
     const clause = filled(phrase, left);
     if (clause === undefined) continue;
     clauses.push(clause);
     for (const [name] of phrase.pairs) left.delete(name);
   }
-  if (left.size > 0) return undefined;
-  if (!isOperation || words === "") return clauses.join(", ").replace(/^and /, "");
-  return `${hasVerb ? words.replace("write", verb) : words} ${clauses.join(", ")}`;
+  return clauses;
 }
 
 /** The text of a phrase with its slot filled. Undefined unless all of its attributes are stated. */

@@ -8,6 +8,8 @@ import { fitsSlot } from "./read-phrase.ts";
 export interface FoundPhrase {
   /** The step's whole label. A slot that the user has yet to fill is `<column>` or the like. */
   readonly label: string;
+  /** The label without the operation. */
+  readonly clause: string;
   readonly technique: string | undefined;
   /** Whether the text has a whole term of the phrase, and not only the start of a term. */
   readonly hasTerm: boolean;
@@ -20,6 +22,7 @@ export function findPhrases(
   typed: string,
   { verb, data }: { readonly verb: string; readonly data: string },
   columns: readonly string[],
+  phrases: readonly Phrase[] = PHRASES,
 ): FoundPhrase[] {
   const operation = `${verb} ${data}`.trim();
   const words = typed.trim().split(/\s+/);
@@ -28,7 +31,7 @@ export function findPhrases(
   const text = words.filter((word, at) => at !== dataAt && (at > 0 || word !== verb)).join(" ");
   const begun = (dataAt < 0 ? text : words.slice(dataAt + 1).join(" ")).toLowerCase();
   const found: (FoundPhrase & { score: number })[] = [];
-  for (const phrase of PHRASES.filter(({ verbs }) => verbs.includes(verb))) {
+  for (const phrase of phrases.filter(({ verbs }) => verbs.includes(verb))) {
     const terms = [phrase.text.replace(SLOT, ""), phrase.technique ?? [], phrase.terms].flat();
     const whole = terms.filter((term) => stemsOf(text).includes(stemsOf(term)));
     const termLength = Math.max(0, ...whole.map(({ length }) => length));
@@ -37,7 +40,7 @@ export function findPhrases(
       if (termLength === 0 && (begun === "" || !isBegun)) continue;
       const score = termLength + (clause.toLowerCase().startsWith(begun) ? begun.length : 0);
       const label = `${operation} ${clause}`;
-      found.push({ label, technique: phrase.technique, hasTerm: termLength > 0, score });
+      found.push({ label, clause, technique: phrase.technique, hasTerm: termLength > 0, score });
     }
   }
   return found.toSorted((a, b) => b.score - a.score);

@@ -140,11 +140,13 @@ const TABLE = {
 };
 
 export const PHRASES: readonly Phrase[] = Object.entries(TABLE).flatMap(([verbs, rows]) =>
-  rows
-    .trim()
-    .split("\n")
-    .map((row) => phraseIn(row, verbs.split(" "))),
+  phrasesIn(rows, verbs),
 );
+
+export function phrasesIn(rows: string, verbs: string): Phrase[] {
+  const lines = rows.trim().split("\n");
+  return lines.map((row) => phraseIn(row, verbs.split(" ")));
+}
 
 /** The verbs that can replace `write` before a phrase, with the `mode` that each states. */
 export const WRITE_VERBS: ReadonlyMap<string, string> = new Map([

@@ -1,5 +1,6 @@
 import { durationSeconds } from "../../quantity/units.ts";
 import { DATA_NAME } from "../../text/data-name.ts";
+import { memoized } from "../../text/memoized.ts";
 import { type Phrase, PHRASES, SLOT, WRITE_VERBS } from "./phrase-table.ts";
 
 type Pairs = Phrase["pairs"];
@@ -31,7 +32,7 @@ export const WRITE_STEP: RegExp = new RegExp(
 );
 const MAX_OPERATION_WORDS = 5;
 const BARE_NAME = new RegExp(`^${DATA_NAME}$`, "u");
-const PATTERNS = PHRASES.map((phrase) => ({ phrase, pattern: patternOf(phrase) }));
+const patternFor = memoized(patternOf);
 
 /** The steps of a label in phrases. Undefined if the label has no phrase, or any word that belongs to none. */
 export function readPhrases(label: string): ReadStep[] | undefined {
@@ -67,22 +68,32 @@ function readStep(text: string): ReadStep | undefined {
 
 /** Takes the longest phrase off the start of a text, until nothing is left. */
 function readClauses(text: string): Pairs | undefined {
-  const pairs: [string, string][] = [];
+  const pairs: Pairs[number][] = [];
   for (let rest = text; rest !== "";) {
-    let best: { phrase: Phrase; length: number; filler: string } | undefined;
-    for (const { phrase, pattern } of PATTERNS) {
-      const [{ length } = "", filler = ""] = pattern.exec(rest) ?? [];
-      if (length > (best?.length ?? 0) && fitsSlot(phrase, filler))
-        best = { phrase, length, filler };
-    }
+    const best = leadingPhrase(rest, PHRASES);
     if (best === undefined) return undefined;
-    const filler = best.filler.replace(/^[a-z]\w*\./i, "");
-    for (const [name, value] of best.phrase.pairs) pairs.push([name, value.replace(SLOT, filler)]);
+    pairs.push(...best.pairs);
     rest = rest.slice(best.length);
   }
   // Beside a client's key, `column` names that key's column, so a guard's column would be misread.
   if (new Map(pairs).get("key") !== "caller") return pairs;
   return pairs.filter(([name], at) => name !== "column" || pairs[at - 1]?.[0] !== "guard");
+}
+
+/** The longest phrase at the start of a text, after a space or a comma, with its slot filled. */
+export function leadingPhrase(
+  text: string,
+  phrases: readonly Phrase[],
+): (Phrase & { length: number; filler: string }) | undefined {
+  let best: ReturnType<typeof leadingPhrase>;
+  for (const phrase of phrases) {
+    const [{ length } = "", written = ""] = patternFor(phrase.text).exec(text) ?? [];
+    if (length <= (best?.length ?? 0) || !fitsSlot(phrase, written)) continue;
+    const filler = written.replace(/^[a-z]\w*\./i, "");
+    const pairs = phrase.pairs.map(([name, value]) => [name, value.replace(SLOT, filler)] as const);
+    best = { ...phrase, pairs, length, filler };
+  }
+  return best;
 }
 
 /** Turns `upsert links` into `write links` with a mode. An update leaves room for a more exact mode. */
@@ -100,7 +111,7 @@ export function withPlainVerb({ words, pairs }: ReadStep): ReadStep {
 }
 
 /** Articles, "of", and a comma or "and" before the phrase are optional. */
-function patternOf({ text }: Phrase): RegExp {
+function patternOf(text: string): RegExp {
   const source = text
     .replace(/^and /, "")
     .replace(/\b(?:an?|the|of) /g, "(?:$&)?")

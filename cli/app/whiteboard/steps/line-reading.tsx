@@ -1,0 +1,56 @@
+import type { ReactElement } from "react";
+import {
+  type AppliedLine,
+  attributeOf,
+  type LineNote,
+  lineOf,
+  type LinePlace,
+  PLACEHOLDER,
+  printLine,
+} from "../../../../graders/designs/index.ts";
+
+const NOTES: Readonly<Record<LineNote["rule"], (params: LineNote["params"]) => string>> = {
+  unread: ({ name }) =>
+    PLACEHOLDER.test(name)
+      ? `Fill in the ${PLACEHOLDER.exec(name)?.[1]}.`
+      : `kata has not understood “${name}”.`,
+  "no-target": () => "Which box gets this step? Start with “Caller -> Target:”.",
+  "no-caller": ({ name }) => `Which box calls ${name}? Start with “Caller -> ${name}:”.`,
+  impossible: ({ name }) => `“${name}” is not possible between these boxes, or at this position.`,
+  comment: ({ name }) => `“${name}” is only a label. kata does not grade it.`,
+  removed: ({ name }) => `Removes “${name}”.`,
+  joined: ({ name }) => `Moves the step “${name}” into this transaction.`,
+  "new-box": ({ name }) => `Adds the box ${name}.`,
+  "new-data": ({ name, owner }) => `Adds ${name} to ${owner}.`,
+  "new-column": ({ name, owner }) => `Adds the column ${name} to ${owner}.`,
+  "new-unique": ({ name, owner }) => `Makes ${name} a unique column of ${owner}.`,
+  "new-parameter": ({ name }) => `Adds the parameter ${name} to this request’s API.`,
+};
+
+/** Says how kata reads a line, what its new phrases mean, and what else it changes. */
+export function LineReading({
+  place,
+  result,
+  notes,
+}: AppliedLine & { readonly place: LinePlace }): ReactElement {
+  const old = lineOf(place).parts;
+  const meanings = new Set<string | undefined>();
+  for (const [at, { attributes }] of (result ? lineOf(result).parts : []).entries())
+    for (const [name, value] of attributes)
+      if (name !== "mode" && !/^\d/.test(value) && old[at]?.attributes.get(name) !== value)
+        meanings.add(attributeOf(place.subject.task, name)?.choices[value]?.replace(/\.?$/, "."));
+  return (
+    <>
+      {result && (
+        <p>
+          kata reads this as{" "}
+          <b translate="no">
+            {result.at.from} → {result.at.to}: {printLine(lineOf(result))}
+          </b>
+          . {[...meanings].join(" ")}
+        </p>
+      )}
+      <p className="line-notes">{notes.map(({ rule, params }) => NOTES[rule](params)).join(" ")}</p>
+    </>
+  );
+}

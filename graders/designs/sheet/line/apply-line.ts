@@ -1,0 +1,224 @@
+import { findName } from "../../text/names.ts";
+import { guessKind } from "../drawing/guess-kind.ts";
+import { takeClauses } from "../drawing/print-phrase.ts";
+import { parseMessage, printMessage } from "../drawing/step-label.ts";
+import { isAccess, needsOperation, operationsAt, typedSteps } from "../drawing/typed-steps.ts";
+import { rowsIn } from "../edit/board-contents.ts";
+import { addBox, nameProblem } from "../edit/edit-boxes.ts";
+import { changeStep, removeStep } from "../edit/edit-steps.ts";
+import { dropAbandonedArrows } from "../edit/keep-drawing.ts";
+import { diagramNow, readBoard, type Step } from "../edit/read-board.ts";
+import { findPhrases } from "../phrases/find-phrases.ts";
+import { setHeld } from "../trace/edit-calls.ts";
+import { addColumn, addParameter, storedIds } from "./own-names.ts";
+import { boxNamed, placeStep, targetsOf } from "./place-step.ts";
+import { readLine, type TypedLine } from "./read-line.ts";
+import { lineOf, type LinePlace, printLine } from "./step-line.ts";
+import { setTiming, TIMING, timingOf } from "./timing.ts";
+
+/** Why a line cannot be applied, or what it changes besides its step. */
+export interface LineNote {
+  readonly rule:
+    | "unread"
+    | "no-target"
+    | "no-caller"
+    | "impossible"
+    | "comment"
+    | "removed"
+    | "joined"
+    | "new-box"
+    | "new-data"
+    | "new-column"
+    | "new-unique"
+    | "new-parameter";
+  readonly params: { readonly name: string; readonly owner?: string };
+}
+
+export interface AppliedLine {
+  /** The changed sheet with the line's step. Undefined if the line cannot be applied. */
+  readonly result?: StepPlace;
+  readonly notes: readonly LineNote[];
+}
+
+type StepPlace = LinePlace & { readonly at: Step };
+
+/** Writes a line into the sheet. Attributes are stored in brackets, which every edition reads. */
+export function applyLine(typed: string, start: LinePlace): AppliedLine {
+  const line = readLine(typed, start);
+  const notes: LineNote[] = [];
+  const unread = line.unread.map(({ words }) => words).join(", ");
+  if (unread !== "" && !isFreeText(line, start)) return refusal("unread", unread);
+  let { text } = start;
+  for (const name of [line.from, line.to]) {
+    if (name === undefined || boxNamed(text, name)) continue;
+    if (!typed.includes(":") || nameProblem(text, "", name)) return refusal("unread", name);
+    text = addBox(text, name, guessKind(name) ?? "worker");
+    notes.push({ rule: "new-box", params: { name } });
+  }
+  const place =
+    typeof start.at === "number"
+      ? { ...start, text, diagram: diagramNow(text, start.diagram) }
+      : placeIn(text, start, start.diagram.steps.indexOf(start.at));
+  const [target, ...others] = targetsOf(line, place);
+  if (target === undefined || others.length > 0) return refusal("no-target", "");
+  const placed = placeStep(line, place, target);
+  if (placed === undefined || placed.index < 0) return refusal("no-caller", target.name);
+  let result = withJoinedWrites(line, placeIn(placed.text, place, placed.index), notes);
+  const labeled = withLabel(line, result, unread);
+  if (labeled === undefined)
+    return unread ? refusal("unread", unread) : refusal("impossible", printLine(line));
+  result = samePlace(labeled, result);
+
+  const old = lineOf(start);
+  for (const name of new Set([...old.timing.keys(), ...line.timing.keys()])) {
+    const { diagram, at, dialect } = result;
+    const value = line.timing.get(name);
+    if (value === old.timing.get(name) || value === timingOf(diagram, at, dialect).get(name))
+      continue;
+    const changed = setTiming(result.text, diagram, at, [name, value], dialect);
+    if (changed === result.text && name !== "every")
+      return refusal(
+        "impossible",
+        takeClauses(new Map([[name, value ?? old.timing.get(name) ?? ""]]), TIMING).join(),
+      );
+    result = samePlace(changed, result);
+  }
+  const comment = line.comment ?? (start.dialect.parse(unread) && unread);
+  if (comment) notes.push({ rule: "comment", params: { name: comment } });
+  for (const { verb, data } of line.parts)
+    if (
+      isAccess(verb) &&
+      [start, result]
+        .map((it) => rowsIn(readBoard(it.text), target.name, it.dialect).includes(data))
+        .indexOf(true) === 1 &&
+      !old.parts.some((it) => it.data === data && line.to === undefined)
+    )
+      notes.push({ rule: "new-data", params: { name: data, owner: target.name } });
+  const kept = printLine(lineOf(result));
+  const clauses = [
+    ...old.parts.flatMap((it) =>
+      takeClauses(new Map([...it.attributes].filter(([name]) => name !== "mode"))),
+    ),
+    ...takeClauses(new Map(old.timing), TIMING),
+  ];
+  for (const name of clauses)
+    if (printLine(old).includes(name) && !kept.includes(name))
+      notes.push({ rule: "removed", params: { name } });
+  const newNames = line.names.filter(
+    ({ words, part }) =>
+      !old.parts.some(
+        (it) => it.data === part.data && printLine({ ...old, parts: [it] }).includes(words),
+      ),
+  );
+  return {
+    result: samePlace(dropAbandonedArrows(start.text, withNames(newNames, result, notes)), result),
+    notes,
+  };
+}
+
+function refusal(rule: LineNote["rule"], name: string): AppliedLine {
+  return { notes: [{ rule, params: { name } }] };
+}
+
+function placeIn(text: string, place: LinePlace, index: number): StepPlace {
+  const diagram = diagramNow(text, place.diagram);
+  return { ...place, text, diagram, at: diagram.steps[index] as Step };
+}
+
+/** Finds a step again after an edit that added or removed at most a reply. */
+function samePlace(text: string, place: StepPlace): StepPlace {
+  const isAlike = ({ isReply }: Step): boolean => isReply === place.at.isReply;
+  const diagram = diagramNow(text, place.diagram);
+  const at = diagram.steps.filter(isAlike)[place.diagram.steps.filter(isAlike).indexOf(place.at)];
+  return { ...place, text, diagram, at: at ?? place.at };
+}
+
+/** Whether the unknown words are only a label, as in `API -> Matcher: find a driver`. The oldest format has only labels. */
+function isFreeText({ to, unread }: TypedLine, { dialect }: LinePlace): boolean {
+  const isLabel = ({ words, part }: TypedLine["unread"][number]): boolean =>
+    !/[[<]/.test(words) &&
+    !isAccess(part.verb) &&
+    !findPhrases(words, { verb: part.verb || "call", data: "" }, []).some(({ hasTerm }) => hasTerm);
+  return dialect.parse("") === undefined || (to !== undefined && unread.every(isLabel));
+}
+
+/** Writes the step's message. Undefined if its two boxes cannot do these operations. */
+function withLabel(line: TypedLine, place: StepPlace, freeText: string): string | undefined {
+  const { text, diagram, at: step, dialect } = place;
+  const [from, to] = [boxNamed(text, step.from), boxNamed(text, step.to)];
+  if (from === undefined || to === undefined) return undefined;
+  if (dialect.parse("") === undefined) {
+    const label = `${printLine({ ...line, timing: new Map() })} ${freeText}`.trim();
+    return changeStep(text, diagram, step, { text: dialect.spell(label, to) });
+  }
+  const [old, oldVerb] = [parseMessage(step.text), lineOf(place).parts[0]?.verb];
+  const parts = [];
+  for (const { verb, data, attributes } of line.parts) {
+    const isPlain = verb === "reply" || (verb === "call" && !needsOperation({ from, to }));
+    const isKept = data === "" && (verb === "" || (verb === oldVerb && to.kind !== "external"));
+    const isPossible = verb === "" || operationsAt({ from, to }).some((it) => it === verb);
+    if (!isPossible && !isKept && (!isPlain || (verb === "reply") !== step.isReply))
+      return undefined;
+    const words = isKept ? (old.parts[0]?.words ?? "") : isPlain ? "" : `${verb} ${data}`.trim();
+    parts.push({ words, pairs: attributes.size > 0 || words === "" ? [...attributes] : undefined });
+  }
+  const message = { parts, comment: line.comment ?? (freeText || old.comment) };
+  if (
+    oldVerb !== "" &&
+    !step.isReply &&
+    typedSteps({ from, to }, message, place.subject.task) === undefined
+  )
+    return undefined;
+  if (parts[0]?.words === "" && freeText !== "" && needsOperation({ from, to })) return undefined;
+  const isHeld = parts[0]?.words.startsWith("hold") === true;
+  const held =
+    isHeld === (oldVerb === "hold") ? text : setHeld(text, diagram, step, isHeld, dialect);
+  return changeStep(held, diagram, step, { text: printMessage(message) });
+}
+
+/** Removes the separate steps whose writes the line takes into its transaction, and gives the line their attributes. */
+function withJoinedWrites({ parts }: TypedLine, start: StepPlace, notes: LineNote[]): StepPlace {
+  let place = start;
+  for (const { verb, data, attributes } of parts) {
+    if (parts.length < 2 || verb === "read" || lineOf(start).parts.some((it) => it.data === data))
+      continue;
+    const { text, diagram, at } = place;
+    for (const step of diagram.steps.filter(
+      (it) => it.from === at.from && it.to === at.to && it.frames.length === at.frames.length,
+    )) {
+      const [other, ...more] = lineOf({ ...place, at: step }).parts;
+      if (other?.verb !== verb || other.data !== data || more.length > 0) continue;
+      for (const [name, value] of other.attributes)
+        if (!attributes.has(name) && name !== "commit") attributes.set(name, value);
+      place = placeIn(
+        removeStep(text, step),
+        place,
+        diagram.steps.filter((it) => it !== step).indexOf(at),
+      );
+      notes.push({ rule: "joined", params: { name: `${verb} ${data}` } });
+      break;
+    }
+  }
+  return place;
+}
+
+/** Adds the columns and API parameters that the phrases name and the sheet lacks. */
+function withNames(names: TypedLine["names"], place: StepPlace, notes: LineNote[]): string {
+  let { text } = place;
+  for (const { name, pairs, part } of names) {
+    const change = (rule: LineNote["rule"], changed: string): void => {
+      if (changed !== text) notes.push({ rule, params: { name, owner: part.data } });
+      text = changed;
+    };
+    const { key, guard, param } = Object.fromEntries(pairs);
+    const isUnique = key !== undefined || guard === "unique";
+    const isOwnId = findName([`${part.data} id`], name) && findName(storedIds(text), name);
+    const isSent =
+      key === "caller" || (key !== undefined && !findName(["id", ...storedIds(text)], name));
+    if (param !== undefined || isSent)
+      change("new-parameter", addParameter({ ...place, text }, name));
+    if ((key ?? guard) !== undefined && isAccess(part.verb) && !isOwnId)
+      change(isUnique ? "new-unique" : "new-column", addColumn(text, part.data, name, isUnique));
+  }
+  return text;
+}

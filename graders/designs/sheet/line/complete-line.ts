@@ -1,0 +1,215 @@
+import { attributeOf } from "../../task/further-attributes.ts";
+import { findName, includesName } from "../../text/names.ts";
+import { wordsOf } from "../../text/words.ts";
+import { isAccess } from "../drawing/typed-steps.ts";
+import { isLogic } from "../edit/box-roles.ts";
+import { readBoard } from "../edit/read-board.ts";
+import { findPhrases } from "../phrases/find-phrases.ts";
+import { type Phrase, PHRASES } from "../phrases/phrase-table.ts";
+import { applyLine } from "./apply-line.ts";
+import { columnsOf, parametersOf, storedIds } from "./own-names.ts";
+import { targetsOf } from "./place-step.ts";
+import { ARROW, readLine, tidyLine, type TypedLine } from "./read-line.ts";
+import { dataAt, verbFor } from "./read-operation.ts";
+import { lineOf, type LinePart, type LinePlace, PLACEHOLDER, printLine } from "./step-line.ts";
+import { TIMING } from "./timing.ts";
+
+export interface Completion {
+  readonly label: string;
+  /** The technique's name, or where a name comes from. */
+  readonly detail?: string | undefined;
+  /** The whole line with this completion. */
+  readonly line: string;
+}
+
+const MAX_COMPLETIONS = 8;
+const AMOUNTS: Readonly<Record<string, readonly string[]>> = {
+  duration: ["100ms", "1s", "10s", "1m", "1h"],
+  number: ["2", "3", "10"],
+  percent: ["10%", "50%"],
+  name: [],
+};
+
+/** The ways to go on with a line: phrases for its unknown words, and the user's own names. */
+export function completeLine(written: string, place: LinePlace): Completion[] {
+  const typed = tidyLine(written);
+  if (typed === "") return [];
+  const [, slot = ""] = PLACEHOLDER.exec(typed) ?? [];
+  const amounts = AMOUNTS[slot]?.map((label) => ({
+    label,
+    line: typed.replace(PLACEHOLDER, label),
+  }));
+  const line = readLine(typed, place);
+  const found =
+    amounts ??
+    (slot
+      ? namesFor(typed.replace(PLACEHOLDER, "_"), place)
+      : [
+          ...boxesFor(typed, line, place),
+          ...operationsFor(typed, place),
+          ...phrasesFor(typed, line, place),
+          ...namesFor(typed, place),
+        ].slice(0, MAX_COMPLETIONS));
+  return found.map((it) => ({ ...it, line: inStandardForm(it.line, place) }));
+}
+
+/** A line with its operation, and without the phrases that later ones replace. An unfinished line stays as typed. */
+function inStandardForm(typed: string, place: LinePlace): string {
+  const line = readLine(typed, place);
+  return line.unread.length > 0 || (line.from ?? line.to ?? line.comment) !== undefined
+    ? typed
+    : printLine(line);
+}
+
+function replaceLast(text: string, old: string, replacement: string): string {
+  const at = text.lastIndexOf(old);
+  return at < 0 ? text : text.slice(0, at) + replacement + text.slice(at + old.length);
+}
+
+function continues(name: string, begun: string): boolean {
+  return ` ${name}`.toLowerCase().includes(` ${begun.toLowerCase()}`);
+}
+
+function boxesFor(typed: string, line: TypedLine, place: LinePlace): Completion[] {
+  const { boxes } = readBoard(place.text);
+  const [head = ""] = ARROW.exec(typed) ?? [];
+  const label = typed.slice(head.length);
+  const named = (begun: string, write: (name: string) => string): Completion[] =>
+    boxes
+      .filter(({ name }) => continues(name, begun))
+      .map(({ name, kind }) => ({ label: name, detail: kind, line: write(name) }));
+  const isBegun = (name = ""): boolean => boxes.every((box) => box.name !== name);
+  if (line.from !== undefined && isBegun(line.from))
+    return named(line.from, (name) => `${name} -> ${line.to ? `${line.to}: ${label}` : ""}`);
+  if (head !== "" && isBegun(line.to))
+    return named(line.to ?? "", (name) => `${line.from ?? ""} -> ${name}: ${label}`);
+  const [note] = applyLine(typed, place).notes;
+  if (note?.rule === "no-target")
+    return targetsOf(line, place).map(({ name }) => ({
+      label: `→ ${name}`,
+      line: `-> ${name}: ${label}`,
+    }));
+  if (note?.rule === "no-caller")
+    return boxes
+      .filter(isLogic)
+      .map(({ name }) => ({
+        label: `${name} → ${note.params.name}`,
+        line: `${name} -> ${note.params.name}: ${label}`,
+      }));
+  const [, lead, begun = ""] = /^(call|.* (?:in|to|from)) (.+)$/.exec(typed) ?? [];
+  if (line.unread.length === 0) return [];
+  return lead ? named(begun, (name) => `${lead} ${name}`) : named(typed, (name) => `${name} -> `);
+}
+
+/** The operations that start like the line's last part. */
+function operationsFor(typed: string, place: LinePlace): Completion[] {
+  const begun = typed.replace(ARROW, "").split("+").at(-1)?.trim() ?? "";
+  const [first = ""] = begun.split(" ");
+  const { work, providers } = place.subject.task;
+  const verbs = isAccess(verbFor(first)) ? [first] : ["write", "read", "delete"];
+  const operations = [
+    ...verbs.flatMap((verb) => dataAt(place).map((data) => `${verb} ${data}`)),
+    ..."send deliver relay call hold push reply".split(" "),
+    ...Object.keys(work).map((name) => `work ${name}`),
+    ...Object.keys({ ...providers, other: "" }).map((name) => `call ${name}`),
+  ];
+  if (begun === "" || (begun !== "call" && operations.includes(begun))) return [];
+  return operations
+    .filter((it) => it !== begun && continues(it, begun))
+    .map((label) => ({ label, line: replaceLast(typed, begun, label) }));
+}
+
+function phrasesFor(typed: string, line: TypedLine, place: LinePlace): Completion[] {
+  const [unread] = line.unread;
+  if (unread === undefined) return [];
+  const { words, part } = unread;
+  const verb = part.verb === "reply" || (part.verb === "" && line.to) ? "call" : part.verb;
+  const names = ownNames(part, place, true)
+    .map(({ label }) => label)
+    .filter((name) => includesName(words, name));
+  const phrases = findPhrases(words, { verb, data: "" }, names, [
+    ...PHRASES,
+    ...TIMING,
+    ...answersAt(place, verb),
+  ]);
+  const found = phrases.map(({ clause, technique }) => ({
+    label: clause,
+    detail: technique,
+    line: replaceLast(typed, words, clause),
+  }));
+  if (/\b(?:no|not|never|without)\b|n't/i.test(words)) return found;
+  const rest = replaceLast(typed, words, "");
+  const others = [...new Set([...dataAt(place), "outbox"])].filter(
+    (data) =>
+      verb === "write" &&
+      ` ${words} `.toLowerCase().includes(` ${data} `) &&
+      line.parts.every((it) => it.data !== data),
+  );
+  const joins = others.map((data) => ({
+    label: `+ write ${data}`,
+    detail: data === "outbox" ? "transactional outbox" : "same transaction",
+    line: `${rest} + write ${data}`,
+  }));
+  // A command such as GEOSEARCH or EVICT only says which operation the step is.
+  const said =
+    verb === "send" && /outbox|change (?:data|stream)/i.test(words)
+      ? "relay"
+      : wordsOf(words).map(verbFor).find(Boolean);
+  if (said === undefined || verb === "" || isAccess(said) !== isAccess(verb) || phrases[0]?.hasTerm)
+    return [...joins, ...found];
+  const parts = line.parts.map((it) => (it === part ? { ...it, verb: said } : it));
+  return [
+    ...joins,
+    { label: `${said} ${part.data}`, line: printLine({ ...line, parts }) },
+    ...found,
+  ];
+}
+
+/** The attributes without a phrase, such as the answers to a design problem's own questions. */
+function answersAt({ subject: { task } }: LinePlace, verb: string): Phrase[] {
+  return ["runs", "filledBy", "input", ...Object.keys(task.questions)].flatMap((name) =>
+    Object.entries(attributeOf(task, name)?.choices ?? {}).map(([value, technique]) => ({
+      text: `[${name}=${value}]`,
+      pairs: [[name, value] as const],
+      verbs: [verb],
+      technique,
+      terms: [name],
+    })),
+  );
+}
+
+/** The names for a slot that is empty (`_`) or has an unknown name. */
+function namesFor(typed: string, place: LinePlace): Completion[] {
+  for (const { name, words, pairs, part } of readLine(typed, place).names.toReversed()) {
+    const { guard, key, param } = Object.fromEntries(pairs);
+    const own = ownNames(part, place, guard === undefined);
+    const isKnown = own.some(({ label }) => findName([label], name));
+    if (isKnown || (name !== "_" && printLine(lineOf(place)).includes(words))) continue;
+    const lineWith = (other: string): string =>
+      replaceLast(typed, words, words.replace(/\S+(?=(?: is unchanged)?$)/, other));
+    const found = own
+      .filter(({ label }) => name === "_" || continues(label, name))
+      .map((it) => ({ ...it, line: lineWith(it.label) }));
+    const kind =
+      (guard ?? key) && isAccess(part.verb) ? "column" : (key ?? param) ? "API parameter" : "name";
+    return name === "_" ? [...found, { label: `+ New ${kind}`, line: lineWith("<name>") }] : found;
+  }
+  return [];
+}
+
+/** The columns of a part's table. A key can also come from the API, or from another table. */
+function ownNames(
+  { verb, data }: LinePart,
+  place: LinePlace,
+  isKey: boolean,
+): Omit<Completion, "line">[] {
+  const names = columnsOf(place.text, data).map((label) => ({
+    label,
+    detail: `column in ${data}`,
+  }));
+  if (isKey)
+    names.push(...parametersOf(place).map((label) => ({ label, detail: "API parameter" })));
+  if (!isAccess(verb))
+    names.push(...storedIds(place.text).map((label) => ({ label, detail: "stored ID" })));
+  return names.filter((it) => names.find(({ label }) => findName([label], it.label)) === it);
+}

@@ -1,0 +1,116 @@
+import type { Box } from "../../design/design.ts";
+import { findName } from "../../text/names.ts";
+import { isAccess } from "../drawing/typed-steps.ts";
+import { rowsIn } from "../edit/board-contents.ts";
+import { isBroker, isClient, isLogic, isStore } from "../edit/box-roles.ts";
+import { addStep, changeStep } from "../edit/edit-steps.ts";
+import { diagramNow, findBox, readBoard, type Step } from "../edit/read-board.ts";
+import { setCaller, writeToRelay } from "../trace/change-caller.ts";
+import { routesToCaller } from "../trace/choose-routes.ts";
+import { findWays } from "../trace/find-ways.ts";
+import { addStepsBefore, takeWay } from "../trace/take-way.ts";
+import { stepsAlong, wayOf } from "../trace/way-along.ts";
+import type { Access } from "../trace/way.ts";
+import type { TypedLine } from "./read-line.ts";
+import { lineOf, type LinePlace } from "./step-line.ts";
+
+/** A sheet, and the index of a line's step in its diagram. */
+interface Placed {
+  readonly text: string;
+  readonly index: number;
+}
+
+export function boxNamed(text: string, typed: string | undefined): Box | undefined {
+  const board = readBoard(text);
+  const names = board.boxes.map(({ name }) => name);
+  return typed === undefined ? undefined : findBox(board, findName(names, typed));
+}
+
+/** The boxes that a line may be addressed to. */
+export function targetsOf({ to, parts: [first] }: TypedLine, place: LinePlace): Box[] {
+  const { text, at, dialect } = place;
+  const board = readBoard(text);
+  const { verb = "", data = "" } = first ?? {};
+  const named = boxNamed(text, to);
+  if (named !== undefined) return [named];
+  const holders = board.boxes.filter(
+    ({ name }) => isAccess(verb) && rowsIn(board, name, dialect).includes(data),
+  );
+  const fitting = holders.length > 0 ? holders : board.boxes.filter((box) => takes(box, verb));
+  const old = typeof at === "number" ? undefined : findBox(board, at.to);
+  const isSameOperation =
+    holders.length === 0 &&
+    (verb === "hold" || verb === "call" || lineOf(place).parts[0]?.verb === verb);
+  return old && (fitting.includes(old) || isSameOperation) ? [old] : fitting;
+}
+
+function takes(box: Box, verb: string): boolean {
+  if (isAccess(verb)) return isStore(box);
+  if (["send", "relay", "ack"].includes(verb)) return isBroker(box);
+  if (verb === "push" || verb === "reply") return isClient(box);
+  return isLogic(box) || (verb === "call" && box.kind === "external");
+}
+
+/** Adds a line's step with the hops that lead to it, or changes the step's ends. Undefined if the caller is unknown. */
+export function placeStep(line: TypedLine, place: LinePlace, to: Box): Placed | undefined {
+  const { text, diagram, dialect, at } = place;
+  const count = typeof at === "number" ? at : diagram.steps.indexOf(at);
+  const trace = { board: readBoard(text), diagram, count };
+  const { verb = "", data: row = "" } = line.parts[0] ?? {};
+  const isNewRelay = verb === "relay" && lineOf(place).parts[0]?.verb !== verb;
+  const from = boxNamed(text, line.from) ?? (isNewRelay ? writeToRelay(trace)?.to : undefined);
+  if (typeof at !== "number") return moveEnds(place, at, from, to);
+  if (verb === "reply") {
+    const server =
+      from ??
+      diagram.steps
+        .slice(0, count)
+        .map((it) => boxNamed(text, it.to))
+        .find((it) => it && isLogic(it));
+    const reply = { from: server?.name ?? "", to: to.name, arrow: "dotted", text: verb } as const;
+    return server && count > 0
+      ? { text: addStep(text, diagram, reply, diagram.steps[count - 1]), index: count }
+      : undefined;
+  }
+  const access = isAccess(verb) || verb === "work" ? ({ verb, row } as Access) : undefined;
+  const ways = findWays(trace, { box: to.name, access }).filter(
+    ({ steps }) => steps.at(-1)?.to === to.name && (!from || steps.at(-1)?.from === from.name),
+  );
+  const route = from && [
+    ...(routesToCaller(trace, from)[0] ?? [from]),
+    ...(from === to ? [] : [to]),
+  ];
+  const way =
+    ways.find(({ copy }) => copy === undefined) ??
+    (route ? wayOf(trace, route, stepsAlong(trace, route, access)) : ways[0]);
+  const last = way?.steps.at(-1);
+  if (way === undefined || last === undefined) return undefined;
+  const next = count === 0 ? diagram.steps[0] : undefined;
+  const result = next
+    ? addStepsBefore(text, trace, way.steps, next, dialect)
+    : takeWay(text, trace, way, dialect);
+  const isLookup = (it: Step): boolean => it.to === last.to && it.text.startsWith(last.words);
+  return {
+    text: result,
+    index: way.before
+      ? diagramNow(result, diagram).steps.findIndex(isLookup)
+      : count + way.steps.length - 1,
+  };
+}
+
+function moveEnds(
+  { text, diagram, dialect }: LinePlace,
+  step: Step,
+  from: Box | undefined,
+  to: Box,
+): Placed {
+  const called = from && !step.isReply ? setCaller(text, diagram, step, from, dialect) : text;
+  const now = diagramNow(called, diagram);
+  // A new caller adds or removes earlier hops, which shifts the step.
+  const isAlike = (it: Step): boolean => it.to === step.to;
+  const same = now.steps.filter(isAlike)[diagram.steps.filter(isAlike).indexOf(step)] ?? step;
+  return {
+    text: changeStep(called, now, same, { from: from?.name ?? step.from, to: to.name }),
+    index: now.steps.indexOf(same),
+  };
+}

@@ -1,0 +1,117 @@
+import { findName } from "../../text/names.ts";
+import { attributeProblem } from "../drawing/attribute-problem.ts";
+import { readPairs } from "../drawing/step-label.ts";
+import { isAccess } from "../drawing/typed-steps.ts";
+import { type Phrase, PHRASES } from "../phrases/phrase-table.ts";
+import { leadingPhrase } from "../phrases/read-phrase.ts";
+import { dataAt, readOperation } from "./read-operation.ts";
+import { lineOf, type LinePart, type LinePlace, type StepLine } from "./step-line.ts";
+import { TIMING } from "./timing.ts";
+
+/** What a user has typed for a step. */
+export interface TypedLine extends StepLine {
+  from: string | undefined;
+  to: string | undefined;
+  /** The text after `[]`. */
+  readonly comment: string | undefined;
+  /** The words that belong to no phrase. */
+  readonly unread: { readonly words: string; readonly part: LinePart }[];
+  /** The columns and fields that the phrases name, each with its phrase as typed. */
+  readonly names: {
+    readonly name: string;
+    readonly words: string;
+    readonly pairs: Phrase["pairs"];
+    readonly part: LinePart;
+  }[];
+}
+
+/** `Caller -> Target:`, with any of Mermaid's arrows. */
+export const ARROW: RegExp = /^([^:[<]*?) ?(--?>>?|--?\)|→) ?([^:]*?) ?(?:: ?|$)/;
+const LINE_PHRASES = [...PHRASES, ...TIMING];
+
+export function tidyLine(typed: string): string {
+  return typed
+    .replaceAll("`", "")
+    .replaceAll("’", "'")
+    .replace(/\s+/g, " ")
+    .trim()
+    .replace(/\.$/, "");
+}
+
+/** Reads a line. Without an operation, its phrases are added to what the step already says. */
+export function readLine(typed: string, place: LinePlace): TypedLine {
+  const [head = "", from, arrow = "", to] = ARROW.exec(tidyLine(typed)) ?? [];
+  const [label = "", comment] = tidyLine(typed)
+    .slice(head.length)
+    .split(/\[\](.*)/);
+  const line: TypedLine = {
+    from: from || undefined,
+    to: to || undefined,
+    comment: comment?.trim(),
+    parts: [],
+    timing: new Map(),
+    unread: [],
+    names: [],
+  };
+  let part: LinePart | undefined;
+  for (const piece of label.split("+").map((it) => it.trim().replace(/(?<=\S)\[/, " ["))) {
+    const isFurtherData =
+      isAccess(part?.verb) && findName([...dataAt(place), "outbox"], piece.split(/[ ,]/)[0] ?? "");
+    const operation = readOperation(isFurtherData ? `${part?.verb} ${piece}` : piece, place);
+    if (operation !== undefined) {
+      line.parts.push((part = operation.part));
+      line.to = operation.box ?? line.to;
+    } else if (part === undefined) {
+      Object.assign(line, lineOf(place));
+      part = line.parts[place.part ?? 0] ?? {
+        verb: arrow === "-->>" ? "reply" : "",
+        data: "",
+        attributes: new Map(),
+      };
+      if (line.parts.length === 0) line.parts.push(part);
+    }
+    readDetails(operation?.rest ?? piece, part, line, place);
+  }
+  if (arrow.endsWith(")")) line.timing.set("async", "yes");
+  return line;
+}
+
+/** Reads phrases and brackets. After an unknown word, which may be a negation, nothing is read until the next comma. */
+function readDetails(text: string, part: LinePart, line: TypedLine, place: LinePlace): void {
+  for (let rest = text; (rest = rest.replace(/^[ ,;]+/, "")) !== "";) {
+    const [brackets, inside = ""] = /^\[([^\]]*)\]/.exec(rest) ?? [];
+    const pairs = readPairs(inside);
+    const phrase = wholePhraseIn(` ${rest}`);
+    const words =
+      brackets ??
+      (phrase ? rest.slice(0, phrase.length - 1) : (/^.[^,;[]*/.exec(rest)?.[0] ?? rest));
+    rest = rest.slice(words.length);
+    if (brackets && !pairs.some((pair) => attributeProblem(place.subject.task, ...pair)))
+      for (const [name, value] of pairs) part.attributes.set(name, value);
+    else if (phrase === undefined) line.unread.push({ words: words.trim(), part });
+    else
+      state(TIMING.some((it) => it.text === phrase.text) ? line.timing : part.attributes, phrase);
+    if (phrase?.text.includes("{column}"))
+      line.names.push({ name: phrase.filler, words, pairs: phrase.pairs, part });
+  }
+}
+
+/** The phrase that starts a text, unless the next word begins a longer form: "with a unique constraint on". */
+function wholePhraseIn(text: string): ReturnType<typeof leadingPhrase> {
+  const phrase = leadingPhrase(text, LINE_PHRASES);
+  const rest = text.slice(phrase?.length);
+  const longer = `${phrase?.text}${/^ \w+/.exec(rest)?.[0]} `;
+  const goesOn =
+    PHRASES.some((it) => it.text.startsWith(longer)) && !leadingPhrase(rest, LINE_PHRASES);
+  return goesOn ? undefined : phrase;
+}
+
+/** Adds a phrase's attributes, and removes those that it contradicts. `column` belongs to a client's key, or else to the guard. */
+function state(attributes: Map<string, string>, { pairs }: Phrase): void {
+  const added = new Map(pairs);
+  const [guard, key] = [added.get("guard"), added.get("key")];
+  const hasClientKey = attributes.get("key") === "caller";
+  if (guard !== undefined) (hasClientKey ? added : attributes).delete("column");
+  if (key !== undefined && hasClientKey !== (key === "caller")) attributes.delete("column");
+  for (const [name, value] of added) attributes.set(name, value);
+}

@@ -1,0 +1,96 @@
+import { dataName } from "../../text/data-name.ts";
+import { isFiller } from "../../text/filler-words.ts";
+import { findName } from "../../text/names.ts";
+import { isAccess } from "../drawing/typed-steps.ts";
+import { rowsIn } from "../edit/board-contents.ts";
+import { readBoard } from "../edit/read-board.ts";
+import { findPhrases } from "../phrases/find-phrases.ts";
+import { WRITE_VERBS } from "../phrases/phrase-table.ts";
+import { lineOf, type LinePart, type LinePlace } from "./step-line.ts";
+
+/** Each operation, followed by other words for it. */
+const VERBS = [
+  "read select get fetch query lookup load scan search geosearch georadius zrange",
+  "write update insert upsert increment set put save store create append geoadd zadd",
+  "delete del remove evict invalidate purge",
+  "send publish enqueue produce emit",
+  "deliver consume dequeue",
+  "relay cdc debezium",
+  "call request invoke",
+  "hold websocket sse open",
+  "push notify",
+  "reply respond return",
+  "work",
+  "ack",
+].map((row) => row.split(" "));
+const PREPOSITION = /^(?:in|into|to|from|at|on|the|\*)$/i;
+
+export function verbFor(word: string): string | undefined {
+  return VERBS.find((words) => words.includes(word.toLowerCase()))?.[0];
+}
+
+/** The names of all data on the board. */
+export function dataAt({ text, dialect }: LinePlace): string[] {
+  const board = readBoard(text);
+  return [...new Set(board.boxes.flatMap(({ name }) => rowsIn(board, name, dialect)))];
+}
+
+/** The operation that starts a text, such as `update trips in Postgres`, and the text after it. */
+export function readOperation(
+  typed: string,
+  place: LinePlace,
+): { part: LinePart; box?: string | undefined; rest: string } | undefined {
+  const old = lineOf(place).parts;
+  const free = old.find(({ verb, data }) => verb === "" && data !== "" && typed.startsWith(data));
+  if (free)
+    return { part: { ...free, attributes: new Map() }, rest: typed.slice(free.data.length) };
+  const [first = "", ...words] = typed.split(/ |(?=,)/);
+  const verb = verbFor(first);
+  if (verb === undefined) return undefined;
+  const boxes = readBoard(place.text).boxes.map(({ name }) => name);
+  const takeName = (names: readonly string[]): string | undefined => {
+    const start = Math.max(
+      0,
+      words.findIndex((word) => !PREPOSITION.test(word)),
+    );
+    for (let end = words.length; end > start; end -= 1) {
+      const name =
+        words[end - 1] === "," ? undefined : findName(names, words.slice(start, end).join(" "));
+      if (name === undefined) continue;
+      words.splice(0, end);
+      return name;
+    }
+    return undefined;
+  };
+  const { work, providers } = place.subject.task;
+  const known = isAccess(verb)
+    ? dataAt(place)
+    : [...Object.keys({ ...work, ...providers }), "other"];
+  let data = takeName([...old.map((it) => it.data).filter(Boolean), ...known]);
+  let box = isAccess(verb) ? undefined : takeName(boxes);
+  const [next = ""] = words;
+  // In "SET NX" and "ack after commit", the first word belongs to a term.
+  const isTerm = old.some((it) =>
+    findPhrases(`${first === "insert" || first === "upsert" ? "" : first} ${next}`, it, []).some(
+      ({ hasTerm }) => hasTerm,
+    ),
+  );
+  const isName =
+    next !== "" &&
+    next === dataName(next) &&
+    !isFiller(next.toLowerCase(), "prose") &&
+    !/^(?:only|without|not?)$/i.test(next);
+  if (data === undefined && isAccess(verb)) {
+    if (!isName || (isTerm && first !== verb)) return undefined;
+    data = words.shift();
+  } else if (data === undefined && isName && words[1] === "to") data = words.shift();
+  if (verb === "ack" && isTerm) return undefined;
+  box ??= takeName(boxes);
+  const mode = WRITE_VERBS.get(first.toLowerCase());
+  const attributes = new Map(mode === undefined ? [] : [["mode", mode]]);
+  return {
+    part: { verb, data: data ?? "", attributes },
+    box,
+    rest: words.join(" ").replaceAll(" ,", ","),
+  };
+}

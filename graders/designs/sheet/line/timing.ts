@@ -1,0 +1,71 @@
+import { durationSeconds } from "../../quantity/units.ts";
+import type { Dialect } from "../edit/dialect.ts";
+import { changeStep } from "../edit/edit-steps.ts";
+import type { Diagram, Step } from "../edit/read-board.ts";
+import { type Phrase, phrasesIn } from "../phrases/phrase-table.ts";
+import { replyBefore, setReplyFirst } from "../trace/edit-calls.ts";
+import { branchOf, setBranch, setMiss, setTimer } from "../trace/edit-frames.ts";
+import { isBesidePrevious, repeatOf, setRepeat, toggleParallel } from "../trace/wrap-steps.ts";
+
+/** The phrases for when a step runs. A sheet stores them as arrows, blocks and replies instead of attributes. */
+export const TIMING: readonly Phrase[] = phrasesIn(
+  `without waiting | async=yes | asynchronous call | async, asynchronously, fire and forget, background, non-blocking
+  after the reply | replied=yes | | reply first, respond first, after responding, after the response, 202, background
+  only on a miss | miss=yes | cache-aside | miss, read-through
+  in parallel | parallel=yes | | concurrently
+  every {duration} | every={duration} | | poll, cron, interval, schedule, periodically, repeat, loop
+  sometimes | branch=[] sometimes
+  rarely | branch=rarely
+  after a failure | branch=failure | | on error, compensate
+  after a timeout | branch=timeout`,
+  "read write delete send deliver ack relay call hold push work",
+);
+
+export function timingOf(diagram: Diagram, step: Step, dialect: Dialect): Map<string, string> {
+  const seconds =
+    step === diagram.steps[0] ? repeatOf(diagram, dialect) : ownSeconds(diagram, step, dialect);
+  const branch = branchOf(step, dialect)?.label;
+  const timing = new Map<string, string>();
+  if (step.arrow === "open") timing.set("async", "yes");
+  if (step.frames.some(dialect.isMiss)) timing.set("miss", "yes");
+  if (branch !== undefined)
+    timing.set(
+      "branch",
+      TIMING.some(({ pairs }) => pairs[0]?.[1] === branch) ? branch : "[] sometimes",
+    );
+  if (isBesidePrevious(diagram, step)) timing.set("parallel", "yes");
+  if (seconds !== undefined) timing.set("every", `${seconds}s`);
+  if (replyBefore(diagram, step)?.sent !== undefined) timing.set("replied", "yes");
+  return timing;
+}
+
+/** Changes one entry of a step's timing. An interval repeats a whole job or poll, and batches a later step of a request. */
+export function setTiming(
+  text: string,
+  diagram: Diagram,
+  step: Step,
+  [name, value]: readonly [string, string | undefined],
+  dialect: Dialect,
+): string {
+  const isOn = value !== undefined;
+  if (name === "async") return changeStep(text, diagram, step, { arrow: isOn ? "open" : "solid" });
+  if (name === "replied") return setReplyFirst(text, diagram, step, isOn);
+  if (name === "miss") return setMiss(text, diagram, step, isOn, dialect);
+  if (name === "branch") return setBranch(text, diagram, step, value, dialect);
+  if (name === "parallel") return toggleParallel(text, diagram, step);
+  const seconds = durationSeconds(value ?? "") || undefined;
+  const isWhole =
+    step === diagram.steps[0] || (diagram.isJob && !ownSeconds(diagram, step, dialect));
+  return isWhole
+    ? setRepeat(text, diagram, seconds, dialect)
+    : setTimer(text, diagram, step, seconds, dialect);
+}
+
+/** The interval of a timer around a step, unless that timer repeats the whole diagram. */
+function ownSeconds(
+  { steps: [first] }: Diagram,
+  { frames }: Step,
+  dialect: Dialect,
+): number | undefined {
+  return dialect.secondsIn(frames.filter(({ line }) => line !== first?.frames[0]?.line));
+}
