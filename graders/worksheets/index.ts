@@ -20,4 +20,4 @@ export { parseDiagram } from "../compat/format-1/diagram/parse-diagram.ts";
 export { mostCommonEdition } from "./most-common-edition.ts";
 export { challengeGuides } from "./challenge-guides.ts";
 export type { Challenge } from "../designs/task/challenge.ts";
-export { withChallengeNote } from "../designs/sheet/challenge-notes.ts";
+export { withChallengeNote, withoutChallengeNote } from "../designs/sheet/challenge-notes.ts";

@@ -23,8 +23,8 @@ export async function loadStages(): Promise<void> {
 }
 
 /**
- * What fills the window in a stage. A stage renders its own `Canvas`, with `Anchored` cards and a `Dock` or a
- * `Tray` as its children, and a `NextButton`. The sheet is not graded in Draw and Trace, so `run` is undefined there.
+ * What fills the window in a stage. A stage renders its own `Canvas`, with `Anchored` cards and a `Dock`
+ * as its children, and a `NextButton`. The sheet is not graded in Draw and Trace, so `run` is undefined there.
  */
 export function StageView({ stage }: { readonly stage: Stage }): ReactElement {
   useEffect(() => {

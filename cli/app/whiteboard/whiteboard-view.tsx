@@ -5,13 +5,12 @@ import type { PageData } from "../../ui/worksheet/page-data.ts";
 import type { Action } from "./actions/action.ts";
 import { useShortcuts } from "./actions/use-shortcuts.ts";
 import { type KeptView, KeptViewContext } from "./canvas/kept-view.ts";
-import { HasLessons } from "./findings/idea-text.tsx";
+import { HasLessons } from "./findings/lesson-link.tsx";
 import { NextSlot } from "./frame/next-button.tsx";
 import { SidePanel } from "./shell/side-panel.tsx";
 import { TopBar } from "./shell/top-bar.tsx";
 import { Guide } from "./guide/guide.tsx";
 import type { OnSubmit } from "./guide/use-submission.ts";
-import { FixingLine } from "./review/fixing-line.tsx";
 import type { RoundViews } from "./interview/round-views.ts";
 import { RoundContext, type RoundProps, useRound } from "./interview/use-round.ts";
 import { SheetView } from "./sheet/sheet-view.tsx";
@@ -29,6 +28,8 @@ interface Props extends RoundProps {
   readonly isStandalone?: boolean;
   /** By default, a new design opens in Scope, and any other in Draw. */
   readonly opensIn?: Stage;
+  /** The challenge of Review to return to. */
+  readonly challenge?: string | undefined;
   /** Where this design is compared with ours, if anywhere. */
   readonly compareAddress?: string;
   /** Shown at the end of Review and of Defend. */
@@ -52,7 +53,8 @@ export function WhiteboardView(props: Props): ReactElement {
   const { page, sheet, isStandalone = false, compareAddress, actions = [], roundPanel } = props;
   const [ui, dispatch] = useUi(sheet, () => ({
     ...INITIAL_UI,
-    stage: props.opensIn ?? firstStage(page, sheet.text),
+    stage: props.challenge ? "review" : (props.opensIn ?? firstStage(page, sheet.text)),
+    challenge: props.challenge,
     isRunning: page.audience === "answers",
   }));
   const whiteboard = useWhiteboardState(page, sheet, ui);
@@ -85,7 +87,6 @@ export function WhiteboardView(props: Props): ReactElement {
         {isOnBoard && props.opensIn === undefined && (
           <Guide text={sheet.text} onSubmit={props.onSubmit} />
         )}
-        {isOnBoard && <FixingLine />}
         <SheetView isShown={!isOnBoard} />
       </div>
       <SidePanel>{roundPanel}</SidePanel>

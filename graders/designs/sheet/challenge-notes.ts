@@ -1,7 +1,9 @@
 import type { DesignNote } from "../design/design.ts";
+import { withEdits } from "../design/open-question.ts";
 import { challengesOf } from "../task/default-challenges.ts";
 import type { DesignTask } from "../task/design-parts.ts";
 import { findName } from "../text/names.ts";
+import { numberLines } from "../text/numbered-line.ts";
 import type { DesignParts } from "./document/read-design-parts.ts";
 import { editAsLf } from "./edit/edit-lines.ts";
 
@@ -72,5 +74,25 @@ export function withChallengeNote(sheet: string, note: string): string {
     section.test(text)
       ? text.replace(section, (old) => `${old}\n\n${note}`)
       : `${text.replace(/\n$/, "")}\n\n## Challenges\n\n${note}\n`,
+  );
+}
+
+/** The sheet without a challenge's explanation or dispute. */
+export function withoutChallengeNote(
+  sheet: string,
+  kind: "explain" | "dispute",
+  id: string,
+): string {
+  const lines = new Map(numberLines(sheet, 1).map(({ line, text }) => [line, text.trim()]));
+  const removed: number[] = [];
+  for (const [line, text] of lines) {
+    const [, keyword = "", written = ""] = NOTE.exec(text) ?? [];
+    if (keyword.toLowerCase() !== kind || findName([id], written) === undefined) continue;
+    if (lines.get(line - 1) === "") removed.push(line - 1);
+    removed.push(line, ...continuation(lines, line).map((_, at) => line + 1 + at));
+  }
+  return withEdits(
+    sheet,
+    removed.map((line) => ({ line, text: "" })),
   );
 }

@@ -1,89 +1,77 @@
 import type { Blueprint } from "../../designs/calculate/blueprint.ts";
 import { withFigures } from "../../designs/render/with-figures.ts";
+import type { ChallengeVerdict } from "../../designs/review/challenges/challenge-verdict.ts";
 import type { DesignVerdict } from "../../designs/review/verdict/design-verdict.ts";
 import type { Assignment } from "../../designs/task/assignment.ts";
-import type { Guarantee } from "../../designs/task/guarantee.ts";
-import { stringParams } from "../../designs/text/diagnostic.ts";
-import { type FollowUp, followUpsOf } from "./choose-follow-up.ts";
+import type { Challenge } from "../../designs/task/challenge.ts";
+import { challengesOf } from "../../designs/task/default-challenges.ts";
+import { asSentence } from "../../designs/text/phrases.ts";
+import { followUpsOf } from "./choose-follow-up.ts";
 import { shows } from "./own-design.ts";
 
 /** A question on a design, to be answered aloud. */
 export interface DefenseQuestion {
   readonly ask: string;
-  /** Whether it is about something that kata did not check. Then there is no answer to compare with. */
-  readonly isUnchecked: boolean;
-  /** The points that a good answer makes. */
-  readonly listenFor: readonly string[];
-  readonly ourAnswer?: string | undefined;
+  /** What in this design invites the question. */
+  readonly reason: string;
+  readonly modelAnswer: string;
 }
 
-const QUESTION_COUNT = 3;
-/** At least one question has points to compare an answer with. */
-const MAX_UNCHECKED = QUESTION_COUNT - 1;
 const SECTIONS = ["deepDive", "bottlenecks", "highLevel", "dataModel", "api"] as const;
 
 /**
- * Three questions on a design: first on the task's promises that kata did not check, and then the task's follow-ups
- * that fit what is drawn.
- * @param set 0 for the first three. Each later set goes on where the one before it stopped, and the last is followed by none.
+ * What an interviewer would attack next: first the challenges that kata could not verify or has helped with,
+ * then the other passed challenges, and then the task's follow-ups about parts that this design has.
  */
 export function defenseQuestions(
   assignment: Assignment,
-  design: { readonly verdict: DesignVerdict; readonly blueprint: Blueprint },
-  set = 0,
+  { verdict, blueprint }: { readonly verdict: DesignVerdict; readonly blueprint: Blueprint },
 ): DefenseQuestion[] {
-  const unchecked = uncheckedPromises(assignment, design.verdict).map(
-    ({ that }): DefenseQuestion => ({
-      ask: `How does your design make sure that ${that}?`,
-      isUnchecked: true,
-      listenFor: [],
-    }),
-  );
-  const followUps = fittingFollowUps(assignment, design.blueprint).map((followUp) =>
-    questionOf(followUp, assignment),
-  );
-  let questions: DefenseQuestion[] = [];
-  for (let at = 0; at <= set; at += 1) {
-    questions = unchecked.splice(0, MAX_UNCHECKED);
-    questions.push(...followUps.splice(0, QUESTION_COUNT - questions.length));
+  const weak: DefenseQuestion[] = [];
+  const others: DefenseQuestion[] = [];
+  for (const challenge of challengesOf(blueprint.task)) {
+    const result = verdict.challenges.find(({ id }) => id === challenge.id);
+    const question = result && questionOn(challenge, result);
+    const isUnaided = result?.state === "passed" && result.withHelp !== true;
+    if (question !== undefined) (isUnaided ? others : weak).push(question);
+  }
+  // These answers name the fixes, so they wait until no challenge is open.
+  if (weak.length + others.length < verdict.challenges.length) return [...weak, ...others];
+  for (const { ask, answers } of verdict.followUps ?? []) {
+    const modelAnswer = answers.map(asSentence).join(" Or: ");
+    others.push({ ask, reason: "A drawing shows no reasons", modelAnswer });
+  }
+  return [...weak, ...others, ...questionsOnParts(assignment, blueprint)];
+}
+
+/** Undefined for a challenge that Review has yet to settle. */
+function questionOn(
+  { title, explanation, followUp }: Challenge,
+  { state, reasons, withHelp }: ChallengeVerdict,
+): DefenseQuestion | undefined {
+  if (state === "passed") {
+    const reason = withHelp ? `${title}: passed with help` : title;
+    return { ask: followUp.ask, reason, modelAnswer: followUp.answer };
+  }
+  if (state !== "on-your-word" && reasons[0]?.rule !== "challenge-left-out") return undefined;
+  const reason = state === "on-your-word" ? "kata took your word" : "Optional, and left out";
+  return { ask: `${title}. How do you handle that?`, reason, modelAnswer: explanation };
+}
+
+/** A follow-up that does not say which parts it needs may assume one that the design lacks, so it is left out. */
+function questionsOnParts(
+  { system, amounts }: Assignment,
+  blueprint: Blueprint,
+): DefenseQuestion[] {
+  const questions: DefenseQuestion[] = [];
+  const all = SECTIONS.flatMap((id) => followUpsOf(system, id, { level: "senior", seed: 0 }));
+  for (const { needs, when, ask, askAlone = ask, context = "", answer, listenFor } of all) {
+    if (when !== undefined || needs?.every((need) => shows(blueprint, need)) !== true) continue;
+    questions.push({
+      ask: withFigures(`${context} ${askAlone}`.trim(), system, amounts),
+      reason: "About a part of your design",
+      modelAnswer: withFigures(answer ?? listenFor.map(asSentence).join(" "), system, amounts),
+    });
   }
   return questions;
-}
-
-/** Those that the verdict lists, and then those that the task does not state, which no verdict speaks of. */
-function uncheckedPromises({ task }: Assignment, { notChecked }: DesignVerdict): Guarantee[] {
-  const listed = new Set(notChecked.flatMap(stringParams));
-  const promises = task.promises ?? [];
-  return [
-    ...promises.filter(({ that }) => listed.has(that)),
-    ...promises.filter(({ that, isUnstated }) => isUnstated === true && !listed.has(that)),
-  ];
-}
-
-/**
- * The follow-ups that take nothing for granted that this design lacks. Those about a part that it has come
- * first, and those that state a premise of their own come last.
- */
-function fittingFollowUps({ system }: Assignment, blueprint: Blueprint): FollowUp[] {
-  const all = SECTIONS.flatMap((id) => followUpsOf(system, id, { level: "senior", seed: 0 }));
-  const fitting = all.filter(
-    ({ needs = [], when, shared }) =>
-      when === undefined && shared !== true && needs.every((need) => shows(blueprint, need)),
-  );
-  return [
-    ...fitting.filter(({ needs }) => needs !== undefined),
-    ...fitting.filter(({ needs, context }) => needs === undefined && context === undefined),
-    ...fitting.filter(({ needs, context }) => needs === undefined && context !== undefined),
-  ];
-}
-
-function questionOf(followUp: FollowUp, { system, amounts }: Assignment): DefenseQuestion {
-  const fill = (text: string): string => withFigures(text, system, amounts);
-  const { ask, askAlone = ask, context = "", listenFor, answer } = followUp;
-  return {
-    ask: fill(`${context} ${askAlone}`.trim()),
-    isUnchecked: false,
-    listenFor: listenFor.map(fill),
-    ourAnswer: answer && fill(answer),
-  };
 }

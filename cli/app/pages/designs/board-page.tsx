@@ -1,9 +1,10 @@
-import type { ReactElement, ReactNode } from "react";
+import { type ReactElement, type ReactNode, useEffect } from "react";
 import { readBoard } from "../../../../graders/designs/index.ts";
 import { Button } from "../../../ui/parts/button.tsx";
 import { ADDRESS } from "../../../workspace/api/addresses.ts";
 import { ButtonLink } from "../../controls/button-link.tsx";
 import { SaveStatus } from "../../controls/save-status.tsx";
+import { leftChallenges } from "../../data/left-challenges.ts";
 import { useCourses } from "../../data/use-courses.ts";
 import { useSyncedFile } from "../../data/use-synced-file.ts";
 import { WhiteboardView } from "../../whiteboard/whiteboard-view.tsx";
@@ -23,6 +24,7 @@ export function BoardPage({ slug }: { readonly slug: string }): ReactElement {
   const sheet = useFileSheet(file);
   const isBlank = isBlankSheet(sheet.text, page.markdown);
   const submit = useFirstDesign(slug, isBlank ? page.markdown : sheet.text, page.markdown);
+  useEffect(() => void leftChallenges.delete(slug), [slug]);
   const startOver = (): void => void file.startOver(page.markdown);
   const why = whyUnusable(sheet.text, slug);
   if (why !== undefined) return <UnusableSheet file={file} why={why} startOver={startOver} />;
@@ -56,6 +58,7 @@ export function BoardPage({ slug }: { readonly slug: string }): ReactElement {
     <WhiteboardView
       page={page}
       sheet={sheet}
+      challenge={leftChallenges.get(slug)}
       menu={menu}
       reviewButton={<ReviewRequestButton system={slug} sheet={sheet.text} />}
       onSubmit={submit}

@@ -2,6 +2,7 @@ import type { ReactElement } from "react";
 import { Link } from "wouter";
 import { ADDRESS } from "../../../workspace/api/addresses.ts";
 import { ButtonLink } from "../../controls/button-link.tsx";
+import { leftChallenges } from "../../data/left-challenges.ts";
 import type { AnswerProps } from "./answer-props.ts";
 import { ChapterSign, ContentsButton } from "./contents-list.tsx";
 import { chaptersOf } from "./contents.ts";
@@ -10,6 +11,7 @@ import { chaptersOf } from "./contents.ts";
 export function AnswerHeader(props: AnswerProps & { readonly current: string }): ReactElement {
   const { answer, learner, current } = props;
   const chapters = chaptersOf(answer.walkThrough);
+  const isFromReview = leftChallenges.has(answer.slug);
   return (
     <header className="walk-header">
       <ContentsButton {...props} />
@@ -39,8 +41,12 @@ export function AnswerHeader(props: AnswerProps & { readonly current: string }):
           Show all answers
         </label>
       )}
-      <ButtonLink size="small" href={ADDRESS.design(answer.slug)}>
-        Your design
+      <ButtonLink
+        size="small"
+        variant={isFromReview ? "tinted" : undefined}
+        href={ADDRESS.design(answer.slug)}
+      >
+        {isFromReview ? "Back to your challenge" : "Your design"}
       </ButtonLink>
     </header>
   );

@@ -56,6 +56,9 @@ function AnswerPart({ slug, part: address }: Props): ReactElement {
   if (section !== undefined) return <SectionPage {...shared} section={section} />;
   if (part === BOARD.id) return <FullDesignPage {...shared} />;
   if (fault !== undefined) return <BrokenWalkThroughPage {...shared} fault={fault} />;
+  // A challenge links to its stage by the stage's ID.
+  const named = chaptersOf(walkThrough).find(({ stage }) => stage?.id === part);
+  if (named !== undefined) return <Forward to={ADDRESS.answerPart(slug, named.id)} />;
   if (part !== "" && !isStageNumber(part)) return <NotFound />;
   const first = walkThrough === undefined ? BOARD.id : resumedPart(walkThrough, learner);
   return <Forward to={ADDRESS.answerPart(slug, first)} />;

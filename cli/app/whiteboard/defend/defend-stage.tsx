@@ -1,135 +1,86 @@
 import { type ReactElement, use, useState } from "react";
-import { type DefenseQuestion, defenseQuestions } from "../../../../graders/rounds/index.ts";
-import { withCode } from "../../../ui/markdown/with-code.tsx";
 import { Button, buttonClass } from "../../../ui/parts/button.tsx";
-import { Icon } from "../../controls/icon.tsx";
 import { takeFocus } from "../../controls/take-focus.ts";
 import { plainArrows } from "../board/arrow-look.ts";
 import { plainBox } from "../board/box-look.ts";
-import { Canvas } from "../canvas/canvas.tsx";
-import { Tray, TRAY_PX } from "../frame/tray.tsx";
+import { EditableCanvas } from "../draw/editable-canvas.tsx";
+import { withCode } from "../findings/findings.tsx";
+import { ColumnFrame, PALETTE_PX } from "../frame/column-frame.tsx";
 import { CompareAddress, ReviewButton } from "../state/page.ts";
+import { useDispatch } from "../state/use-ui.ts";
 import { useWhiteboard } from "../state/whiteboard.ts";
+import { FIRST_QUESTIONS, FollowUpList, useFollowUps } from "./follow-up-list.tsx";
 
-/** Three follow-up questions, answered aloud with the board in view. kata does not listen, and stores nothing. */
+/** Follow-up questions, answered aloud with the board in view. kata does not listen, and stores nothing. */
 export function DefendStage(): ReactElement {
   const whiteboard = useWhiteboard();
-  const { board, subject, run } = whiteboard;
-  const [{ set, at }, setTurn] = useState({ set: 0, at: 0 });
-  const verdict = run?.report.design;
-  const blueprint = run?.calculation?.blueprint;
-  const questionsIn = (index: number): DefenseQuestion[] =>
-    subject && verdict && blueprint ? defenseQuestions(subject, { verdict, blueprint }, index) : [];
-  const question = questionsIn(set)[at];
-  const hasMore = question === undefined && questionsIn(set + 1).length > 0;
-  return (
-    <Canvas
-      boxes={board.boxes.map((box) => plainBox(whiteboard, box))}
-      arrows={plainArrows(whiteboard)}
-      bottomPx={TRAY_PX}
-    >
-      {question === undefined ? (
-        <End onMore={hasMore ? () => setTurn({ set: set + 1, at: 0 }) : undefined} />
-      ) : (
-        <Turn
-          key={question.ask}
-          number={at + 1}
-          question={question}
-          onNext={() => setTurn({ set, at: at + 1 })}
-        />
-      )}
-    </Canvas>
-  );
-}
-
-interface TurnProps {
-  readonly number: number;
-  readonly question: DefenseQuestion;
-  readonly onNext: () => void;
-}
-
-function Turn({ number, question, onNext }: TurnProps): ReactElement {
-  const [isAnswered, setAnswered] = useState(false);
-  return (
-    <Tray
-      className="defense"
-      seal={number}
-      tone="strong"
-      title="Answer aloud"
-      text={question.isUnchecked ? "kata did not check this." : "Take about two minutes."}
-      actions={
-        <Button
-          variant="primary"
-          ref={takeFocus}
-          onClick={isAnswered ? onNext : () => setAnswered(true)}
-        >
-          {isAnswered ? "Next" : "I have answered"}
-        </Button>
-      }
-    >
-      <div aria-live="polite">
-        <h3>{withCode(question.ask)}</h3>
-        {isAnswered && <AnswerCheck question={question} />}
-      </div>
-    </Tray>
-  );
-}
-
-function End({ onMore }: { readonly onMore: (() => void) | undefined }): ReactElement {
+  const dispatch = useDispatch();
   const compareAddress = use(CompareAddress);
   const reviewButton = use(ReviewButton);
-  return (
-    <Tray
-      className="defense-end"
-      seal={<Icon name="check" />}
-      tone="good"
-      title="That was the last question"
-      text="If an answer showed a gap, go back and draw what closes it."
-      actions={
-        <>
-          {compareAddress !== undefined && (
-            <a
-              className={buttonClass({ variant: "primary" })}
-              href={`#${compareAddress}`}
-              ref={takeFocus}
-            >
-              Compare with ours
-            </a>
-          )}
-          {reviewButton}
-          {onMore && <Button onClick={onMore}>Ask me more</Button>}
-        </>
-      }
-    />
-  );
-}
+  const all = useFollowUps();
+  const at = whiteboard.ui.followUp ?? 0;
+  const [count, setCount] = useState(Math.max(FIRST_QUESTIONS, at));
+  const [answered, setAnswered] = useState<number>();
+  const questions = all.slice(0, count);
+  const question = questions[at];
+  const isAnswered = answered === at;
 
-/** The checklist for a question that has none of its own. */
-const GENERAL_POINTS = [
-  "you named the boxes and the steps that do it",
-  "you said what happens if one of them fails",
-];
-
-/** The points of a good answer, for the user to tick. */
-function AnswerCheck({ question }: { readonly question: DefenseQuestion }): ReactElement {
-  const { listenFor, ourAnswer } = question;
-  return (
+  const column = (
     <>
-      <fieldset>
-        <legend>Tick what your answer covered</legend>
-        {(listenFor.length > 0 ? listenFor : GENERAL_POINTS).map((point) => (
-          <label key={point}>
-            <input type="checkbox" />
-            <span>{withCode(point)}</span>
-          </label>
-        ))}
-      </fieldset>
-      {ourAnswer !== undefined && (
-        <details>
-          <summary>Our answer</summary>
-          {withCode(ourAnswer)}
-        </details>
-      )}
+      <header className="challenges-header">
+        <h2>An interviewer asks</h2>
+      </header>
+      <FollowUpList questions={questions} current={at} />
     </>
+  );
+  const tray = question ? (
+    <div className="defense" aria-live="polite">
+      <h3>{withCode(question.ask)}</h3>
+      {isAnswered ? (
+        <p>
+          <b>A model answer.</b> {withCode(question.modelAnswer)}
+        </p>
+      ) : (
+        <p className="soft">
+          Answer aloud: say what happens step by step, and what your choice costs.
+        </p>
+      )}
+      <Button
+        variant="primary"
+        ref={takeFocus}
+        onClick={() => (isAnswered ? dispatch.showFollowUp(at + 1) : setAnswered(at))}
+      >
+        {isAnswered ? "Next" : "Show a model answer"}
+      </Button>
+    </div>
+  ) : (
+    <div className="defense">
+      <h3 ref={takeFocus} tabIndex={-1}>
+        {all.length > 0 ? "That was the last question" : "No questions yet"}
+      </h3>
+      <p className="soft">If your design has a gap, close it in Review.</p>
+      <footer>
+        {compareAddress !== undefined && (
+          <a className={buttonClass({ variant: "primary" })} href={`#${compareAddress}`}>
+            Compare with ours
+          </a>
+        )}
+        {reviewButton}
+        {count < all.length && (
+          <Button onClick={() => setCount(count + FIRST_QUESTIONS)}>Ask me more</Button>
+        )}
+      </footer>
+    </div>
+  );
+  const boxes = whiteboard.board.boxes.map((box) => plainBox(whiteboard, box));
+  return (
+    <ColumnFrame label="Questions" column={column} trayLabel="Answer aloud" tray={tray}>
+      <EditableCanvas
+        boxes={boxes}
+        arrows={plainArrows(whiteboard)}
+        bottomPx={PALETTE_PX}
+        isCompact
+      />
+    </ColumnFrame>
   );
 }

@@ -15,7 +15,6 @@ import { TextInput } from "../../controls/text-field.tsx";
 import { TechnologyLinks } from "../findings/technology-links.tsx";
 import { countsOf, KINDS } from "../layout/kinds.ts";
 import { linkKey } from "../layout/link.ts";
-import { useDispatch } from "../state/use-ui.ts";
 import { useWhiteboard, type Whiteboard } from "../state/whiteboard.ts";
 import { dialectOf } from "../text/dialect.ts";
 import { BoxName } from "./box-name.tsx";
@@ -38,15 +37,10 @@ interface Props {
 export function DetailsCard({ drawing, box }: Props): ReactElement {
   const whiteboard = useWhiteboard();
   const { sheet, board, subject } = whiteboard;
-  const dispatch = useDispatch();
   const { name, kind } = box;
   const row = board.table.find(({ line }) => line === box.line)?.row;
   const set = (column: BoxColumn, value: string): void =>
     sheet.edit((text) => setBoxCell(text, name, column, value), `${name} ${column}`);
-  const setCount = (column: BoxColumn, typed: string): void => {
-    if (/\d/.test(typed)) dispatch.typeSize(sheet.boxIds.get(name) ?? "");
-    set(column, typed);
-  };
   const counts = countsOf(box);
   const key = row?.["shard key"] ?? "";
   const hasKey = counts.includes("shards") || kind === "queue" || Boolean(key || row?.shards);
@@ -82,7 +76,7 @@ export function DetailsCard({ drawing, box }: Props): ReactElement {
                 inputMode="numeric"
                 placeholder="optional"
                 value={row?.[column] ?? ""}
-                onText={(typed) => setCount(column, typed)}
+                onText={(typed) => set(column, typed)}
               />
             </label>
           ),

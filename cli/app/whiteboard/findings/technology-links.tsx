@@ -1,7 +1,7 @@
 import { type ReactNode, use } from "react";
 import { type Box, technologiesOfBox } from "../../../../graders/designs/index.ts";
 import { ADDRESS } from "../../../workspace/api/addresses.ts";
-import { HasLessons } from "./idea-text.tsx";
+import { HasLessons } from "./lesson-link.tsx";
 
 /** Links to the reference pages of the products that match a box. */
 export function TechnologyLinks({ box: { name, kind } }: { readonly box: Box }): ReactNode {

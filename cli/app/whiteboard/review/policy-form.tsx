@@ -30,7 +30,7 @@ export function PolicyForm({ choices, onSubmit }: Props): ReactElement {
   const retries = Object.keys(RETRIES).filter((it) => choices.some(({ answer }) => answer === it));
   return (
     <form
-      className="review-policy"
+      className="review-choices"
       onSubmit={(event) => {
         event.preventDefault();
         onSubmit({ ...parsePolicy(retry).values, ...extras });
@@ -59,7 +59,7 @@ export function PolicyForm({ choices, onSubmit }: Props): ReactElement {
         );
       })}
       <Button type="submit" variant="primary">
-        Set
+        Run it
       </Button>
     </form>
   );

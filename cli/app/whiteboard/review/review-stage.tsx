@@ -1,215 +1,132 @@
 import { type ReactElement, useState } from "react";
-import {
-  type Agenda,
-  type Failure,
-  findBox,
-  idleBoxes,
-  readSheet,
-  type BoardPlace,
-} from "../../../../graders/designs/index.ts";
-import { Icon } from "../../controls/icon.tsx";
-import { Canvas } from "../canvas/canvas.tsx";
-import { Pin } from "../canvas/pin.tsx";
-import { withCode } from "../findings/findings.tsx";
-import { Dock } from "../frame/dock.tsx";
-import { TRAY_PX } from "../frame/tray.tsx";
-import type { Run } from "../state/run-sheet.ts";
+import { type AgendaEntry, REQUESTS_ENTRY } from "../../../../graders/designs/index.ts";
+import { Button } from "../../../ui/parts/button.tsx";
+import { EditableCanvas } from "../draw/editable-canvas.tsx";
+import { ColumnFrame, PALETTE_PX } from "../frame/column-frame.tsx";
+import { useAgenda } from "../state/use-agenda.ts";
 import { useDispatch } from "../state/use-ui.ts";
 import { useWhiteboard } from "../state/whiteboard.ts";
-import { ExperimentView } from "../watch/experiment-view.tsx";
-import { isFixableByPolicy } from "../watch/remedies.ts";
-import { WatchView } from "../watch/watch-view.tsx";
-import { AnswersCard } from "./answers-card.tsx";
-import { BoxCard } from "./box-card.tsx";
-import { Card } from "./card.tsx";
-import { EndTray } from "./end-tray.tsx";
-import { FailureCard, FailurePins } from "./failure-card.tsx";
-import { OpenCard } from "./open-card.tsx";
-import { reviewLooks } from "./review-looks.ts";
-import { SheetResult } from "./sheet-result.tsx";
-import { useAgenda } from "./use-agenda.ts";
-import { useAsking } from "./use-asking.ts";
-import { useFix } from "./use-fix.ts";
-import { useFixed } from "./use-fixed.ts";
+import { useEvidence } from "../watch/use-evidence.tsx";
+import { ChallengeCard } from "./challenge-card.tsx";
+import { ChallengeRow, StateMark } from "./challenge-row.tsx";
+import { ResultActions, ResultCount } from "./result-column.tsx";
+import { ResultTray } from "./result-tray.tsx";
+import { RoundQuestions } from "./round-questions.tsx";
 
-/** What the user has opened in place of the pinned failures. */
-type Aside = "answers" | "points" | "end" | "experiments";
+/** What the user has opened. Without an entry, that is the result. */
+interface View {
+  readonly entry?: string | undefined;
+  /** Whether the entry had items when it was opened. */
+  readonly hadItems?: boolean;
+  readonly itemIndex?: number;
+  /** A step to edit at once. */
+  readonly line?: number | undefined;
+  readonly isExperiment?: boolean;
+}
 
-/** Questions, then the worst failures, then the end. In a round, it only asks. */
+/** The challenges beside the editable board. A mock interview is not graded, so there Review only asks. */
 export function ReviewStage(): ReactElement {
-  const whiteboard = useWhiteboard();
-  const { board, ui, run, outcome, sheet } = whiteboard;
+  return useWhiteboard().run === undefined ? <RoundQuestions /> : <Challenges />;
+}
+
+function Challenges(): ReactElement {
+  const { ui } = useWhiteboard();
   const dispatch = useDispatch();
   const agenda = useAgenda();
-  const asking = useAsking(agenda.open);
-  const fix = useFix(asking);
-  const [aside, setAside] = useState<Aside>();
-  // It is held, since the user may try a remedy while they watch, which ends the failure.
-  const [watched, setWatched] = useState<{ failure: Failure; number: number }>();
-  const [chosen, choose] = useState(0);
+  const [skipped, setSkipped] = useState<readonly string[]>([]);
+  const unsettled = agenda.filter(needsWork);
+  const [view, setView] = useState(() =>
+    viewOf(agenda.find(({ id }) => id === ui.challenge) ?? unsettled[0]),
+  );
+  const entry = agenda.find(({ id }) => id === view.entry);
+  const next = unsettled.find((it) => it !== entry && !skipped.includes(it.id));
+  // Only a challenge has something to show once it is settled.
+  if (view.hadItems && entry?.challenge === undefined && !entry?.items[0]) setView(viewOf(next));
+  const item = entry?.items[view.itemIndex ?? 0] ?? entry?.items[0];
+  const isExperiment = view.isExperiment === true;
+  const finding =
+    item?.findings.find(({ assumes }) => assumes) ?? item?.failure?.finding ?? item?.findings[0];
+  const evidence = useEvidence({ challenge: entry?.challenge, finding, isExperiment });
 
-  const box = run && findBox(board, ui.box);
-  const isClear = box === undefined && aside === undefined;
-  const item = isClear ? asking.item : undefined;
-  const pinned = isClear && item === undefined ? agenda.pinned : [];
-  const isSettled = asking.item === undefined && agenda.pinned.length === 0;
-  const isEnd = run !== undefined && box === undefined && (aside === "end" || isSettled);
-  const { fixed, news } = useFixed(agenda, pinned.length > 0);
-  const ticked = isEnd ? [...new Set(fixed.flatMap((it) => it.box ?? []))] : [];
-  const current = chosen < pinned.length ? chosen : 0;
-  const blueprint = pinned.length > 0 ? run?.calculation?.blueprint : undefined;
-  const idle = blueprint ? idleBoxes(blueprint, readSheet(sheet.text).worksheet, pinned) : [];
-
-  const show = (next: Aside | undefined): void => {
+  const show = (shown: View): void => {
     dispatch.deselectBox();
-    setAside(next);
+    dispatch.resetScenario();
+    setView(shown);
   };
-  const close = (): void => show(undefined);
-  const watch = (failure: Failure): void =>
-    setWatched({ failure, number: pinned.indexOf(failure) + 1 });
-
-  if (aside === "experiments") return <ExperimentView onClose={close} />;
-  if (watched !== undefined) {
-    const { failure, number } = watched;
-    return (
-      <WatchView
-        finding={failure.finding}
-        number={number}
-        headline={failure.headline}
-        text={failure.sentence}
-        onFix={() => {
-          setWatched(undefined);
-          fix(failure);
-        }}
-        onClose={() => setWatched(undefined)}
-      />
-    );
-  }
-
-  const opener = (target: Aside, label: string): ReactElement => (
-    <button
-      type="button"
-      aria-pressed={aside === target}
-      onClick={() => show(aside === target ? undefined : target)}
-    >
-      {label}
-    </button>
-  );
-  const back = item === undefined && asking.back && (
-    <button type="button" onClick={asking.back}>
-      Back
-    </button>
-  );
-  return (
-    <Canvas
-      {...reviewLooks(whiteboard, item, pinned, idle)}
-      {...(isEnd ? { bottomPx: TRAY_PX } : phoneView((item ?? pinned[current])?.place))}
-      onBoxClick={(name) => {
-        if (run === undefined) return;
-        setAside(undefined);
-        dispatch.selectBox(name);
-      }}
-      onPaneClick={close}
-    >
-      {item && <OpenCard key={item.key} item={item} asking={asking} />}
-      <FailurePins failures={pinned} />
-      {pinned.map((failure, at) => (
-        <FailureCard
-          key={`${failure.key} ${failure.place.box}`}
-          failure={failure}
-          idleBox={idle.findLast((it) => it.failure === failure)}
-          isCurrent={at === current}
-          number={at + 1}
-          onWatch={() => watch(failure)}
-          // The switches of an incident are its question.
-          onFix={() => (isFixableByPolicy(whiteboard, failure.finding) ? watch : fix)(failure)}
-        />
-      ))}
-      {box && <BoxCard key={box.name} box={box} failures={agenda.failures} />}
-      {aside === "answers" && (
-        <AnswersCard
-          onClose={close}
-          onPick={(picked) => {
-            close();
-            asking.hold(picked);
-          }}
-        />
-      )}
-      {aside === "points" && (
-        <Card title="Points" className="review-wide" onClose={close}>
-          <SheetResult />
-        </Card>
-      )}
-      {ticked.map((name) => (
-        <Pin key={name} at={{ box: name }} tone="good">
-          <Icon name="check" />
-        </Pin>
-      ))}
-      {isEnd &&
-        agenda.uncheckedBoxes.map(
-          (name) =>
-            !ticked.includes(name) && (
-              <Pin key={name} at={{ box: name }}>
-                ?
-              </Pin>
-            ),
-        )}
-      {isEnd ? (
-        <EndTray
-          agenda={agenda}
-          fixed={[...new Set(fixed.map(({ headline }) => headline))]}
-          asking={asking}
-          onClose={close}
-        >
-          {back}
-          {opener("answers", "Answers")}
-          {opener("experiments", "Try to break it")}
-          {opener("points", "Points")}
-        </EndTray>
+  const goOn = (): void => {
+    if (entry && item) setSkipped([...skipped, entry.id]);
+    show(viewOf(next));
+  };
+  const challenges = agenda.filter(({ challenge }) => challenge !== undefined);
+  const basics = agenda.filter(({ challenge }) => challenge === undefined);
+  const listed = entry && basics.includes(entry) ? [entry, ...challenges] : challenges;
+  const column = (
+    <>
+      {entry === undefined ? (
+        <ResultCount />
       ) : (
-        <Dock
-          label="Review"
-          prompt={
-            <>
-              {news && <b className="review-news">{withCode(news)} </b>}
-              {item === undefined && promptOf(run, agenda)}
-            </>
-          }
-        >
-          {pinned.length > 1 &&
-            pinned.map(({ headline }, at) => (
-              <button
-                key={at}
-                type="button"
-                className="review-pick"
-                aria-label={headline}
-                aria-pressed={at === current}
-                onClick={() => choose(at)}
-              >
-                {at + 1}
-              </button>
-            ))}
-          {back}
-          {opener("answers", "Answers")}
-          {item === undefined && outcome && opener("experiments", "Try to break it")}
-          {run && item === undefined && opener("end", "Summary")}
-        </Dock>
+        <header className="challenges-header">
+          <h2>{challenges.length} challenges</h2>
+          <Button variant="link" onClick={() => show({})}>
+            Result
+          </Button>
+        </header>
       )}
-    </Canvas>
+      <ol className="challenges">
+        {listed.map((it) =>
+          it === entry ? (
+            <ChallengeCard
+              key={it.id}
+              entry={it}
+              item={item}
+              blockedLine={evidence.blocked?.line}
+              editedLine={view.line}
+              onItem={(itemIndex) => setView({ ...view, itemIndex })}
+              onNext={goOn}
+            />
+          ) : (
+            <ChallengeRow key={it.id} entry={it} onOpen={() => show(viewOf(it))} />
+          ),
+        )}
+      </ol>
+      {entry === undefined && (
+        <ResultActions next={unsettled[0]} onOpen={(it) => show(viewOf(it))}>
+          <Button
+            variant="link"
+            aria-pressed={isExperiment}
+            onClick={() => show({ isExperiment: !isExperiment })}
+          >
+            Try to break it
+          </Button>
+        </ResultActions>
+      )}
+    </>
+  );
+  const footer = basics.map((it) => (
+    <Button key={it.id} variant="quiet" size="small" onClick={() => show(viewOf(it))}>
+      <StateMark state={it.state} isLabeled />
+      {it.title}
+    </Button>
+  ));
+  const isResult = entry === undefined && !isExperiment && ui.box === undefined;
+  const resultTray = <ResultTray onEditStep={(line) => show({ entry: REQUESTS_ENTRY, line })} />;
+  return (
+    <ColumnFrame
+      label="Challenges"
+      column={column}
+      footer={footer}
+      trayLabel="Evidence"
+      tray={isResult ? resultTray : evidence.tray}
+    >
+      <EditableCanvas {...evidence.canvas} bottomPx={PALETTE_PX} isCompact />
+    </ColumnFrame>
   );
 }
 
-/** On a phone, a card lies along the bottom, and the board above it shows only the card's place. */
-function phoneView(place: BoardPlace | undefined): { focus?: string[]; bottomPx?: number } {
-  if (place === undefined || !matchMedia("(width < 40rem)").matches) return {};
-  const focus = [place.box, place.arrow?.from].filter((name) => name !== undefined);
-  return { focus, bottomPx: innerHeight / 2 };
+function needsWork({ items, isOptional, challenge }: AgendaEntry): boolean {
+  return items.length > 0 && isOptional !== true && challenge?.dispute === undefined;
 }
 
-function promptOf(run: Run | undefined, { hasWaiting }: Agenda): string {
-  if (run === undefined) return "Nothing else to answer for now.";
-  if (hasWaiting) return "More questions follow after a fix.";
-  const { hasLoad = false, sizedByKata = [] } = run.report.design ?? {};
-  if (!hasLoad) return "";
-  return sizedByKata.length > 0 ? "Peak load, with kata's sizes" : "Peak load";
+function viewOf(entry: AgendaEntry | undefined): View {
+  return { entry: entry?.id, hadItems: entry !== undefined && entry.items.length > 0 };
 }

@@ -9,7 +9,6 @@ import {
 } from "../../../../graders/designs/index.ts";
 import { Button } from "../../../ui/parts/button.tsx";
 import { countsOf } from "../layout/kinds.ts";
-import { useDispatch } from "../state/use-ui.ts";
 import { useWhiteboard } from "../state/whiteboard.ts";
 
 const KEY = "shard key";
@@ -29,14 +28,12 @@ const MEANINGS: Readonly<Partial<Record<BoxColumn, string>>> = {
 interface Props {
   readonly box: Box;
   /** Without it, the form has the size and the key. */
-  readonly asks?: "size" | "partitionKey";
-  readonly onSubmit: (change: (text: string) => string) => void;
+  readonly asks?: "size" | "partitionKey" | undefined;
 }
 
 /** A box's size and partition key. Nothing is judged until they are submitted, since half a number would be wrong. */
-export function SizeForm({ box, asks, onSubmit }: Props): ReactElement {
+export function SizeForm({ box, asks }: Props): ReactElement {
   const { sheet, board, subject } = useWhiteboard();
-  const dispatch = useDispatch();
   const [typed, setTyped] = useState<Partial<Record<BoxColumn, string>>>({});
   const [tableKeys, setTableKeys] = useState<Readonly<Record<string, string>>>();
   const row = board.table.find(({ line }) => line === box.line)?.row;
@@ -45,9 +42,7 @@ export function SizeForm({ box, asks, onSubmit }: Props): ReactElement {
   const columns: BoxColumn[] = asks === "partitionKey" ? [] : [...counts];
   if (hasKey && tableKeys === undefined) columns.push(KEY);
   const submit = (values: typeof typed): void => {
-    if (counts.some((column) => /\d/.test(values[column] ?? "")))
-      dispatch.typeSize(sheet.boxIds.get(box.name) ?? "");
-    onSubmit((text) => {
+    sheet.edit((text) => {
       let changed = text;
       for (const [column, value] of Object.entries(values))
         changed = setBoxCell(changed, box.name, column as BoxColumn, value);
@@ -77,7 +72,6 @@ export function SizeForm({ box, asks, onSubmit }: Props): ReactElement {
           <input
             type="text"
             autoComplete="off"
-            data-first={asks === "size" && column === columns[0]}
             placeholder={MEANINGS[column]}
             inputMode={column === KEY ? "text" : "numeric"}
             value={typed[column] ?? row?.[column] ?? ""}
@@ -99,7 +93,7 @@ export function SizeForm({ box, asks, onSubmit }: Props): ReactElement {
           </label>
         ))}
       <Button type="submit" variant="primary">
-        Set
+        Run it
       </Button>
       {hasKey && tableKeys === undefined && (
         <div role="group" aria-label="Possible partition keys">

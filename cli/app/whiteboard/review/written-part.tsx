@@ -1,51 +1,76 @@
-import { type ReactElement, useState } from "react";
-import { isAnswerLine, setFenceBody } from "../../../../graders/designs/index.ts";
-import { TextArea } from "../../controls/text-field.tsx";
+import { type ReactNode, useState } from "react";
+import { isAnswerLine, type OpenItem, setFenceBody } from "../../../../graders/designs/index.ts";
+import { Button } from "../../../ui/parts/button.tsx";
 import { withCode } from "../findings/findings.tsx";
 import { SheetPart } from "../sheet/sheet-part.tsx";
 import { firstFieldOf } from "../state/graded-parts.ts";
-import { useWhiteboard } from "../state/whiteboard.ts";
+import { useWhiteboard, type Whiteboard } from "../state/whiteboard.ts";
+import { readParts } from "../text/read-parts.ts";
 
-const EXAMPLES = {
+type PartName = "dataModel" | "api";
+
+const EXAMPLES: Readonly<Record<PartName, string>> = {
   dataModel: "One table a line, such as `books(id pk, isbn unique, year, index (year))`.",
   api: "One operation a line, such as `POST /books {title} -> 201 {id}`.",
-  estimates: "",
-} as const;
+};
 
-interface Props {
-  readonly part: keyof typeof EXAMPLES;
-  readonly onFocus: () => void;
-}
+/** The part that a question draws its answers from, by its section or its attribute. */
+const SOURCES: Readonly<Record<string, PartName>> = {
+  "data model": "dataModel",
+  column: "dataModel",
+  api: "api",
+  param: "api",
+};
 
 /** The user's own tables or operations. The answers that kata stores among them stay out of sight. */
-export function WrittenPart({ part, onFocus }: Props): ReactElement {
+export function WrittenPart({ part, isFolded }: { part: PartName; isFolded?: boolean }): ReactNode {
   const { sheet } = useWhiteboard();
-  const [last, setLast] = useState<{ text: string; typed: string; answers: string[] }>();
+  const [draft, setDraft] = useState<{ original: string; typed: string }>();
   const field = firstFieldOf(sheet.text, part);
-  const lines = field?.raw.split("\n") ?? [];
-  const { typed, answers } =
-    last?.text === sheet.text
-      ? last
-      : {
-          typed: lines.filter((line) => !isAnswerLine(line)).join("\n"),
-          answers: lines.filter(isAnswerLine),
-        };
+  if (field === undefined) return undefined;
+  if (isFolded === true)
+    return (
+      <details>
+        <summary>{part === "api" ? "Change your API" : "Change your tables"}</summary>
+        <WrittenPart part={part} />
+      </details>
+    );
+  if (field.token !== undefined) return <SheetPart part={field} edit={sheet.edit} />;
+  const lines = field.raw.split("\n");
+  const original = lines.filter((line) => !isAnswerLine(line)).join("\n");
+  const typed = draft?.original === original ? draft.typed : original;
+  const body = [typed, ...lines.filter(isAnswerLine)].join("\n");
   return (
-    <div onFocus={onFocus}>
-      <p>{withCode(EXAMPLES[part])}</p>
-      {field?.token !== undefined && <SheetPart part={field} edit={sheet.edit} />}
-      {field && field.token === undefined && (
-        <TextArea
-          className="slot"
-          aria-label={field.heading}
-          value={typed}
-          onText={(next) => {
-            const text = setFenceBody(sheet.text, field, [next, ...answers].join("\n"));
-            setLast({ text, typed: next, answers });
-            sheet.edit(() => text, `fence ${field.line}`);
-          }}
-        />
-      )}
+    <div className="review-form">
+      <small>{withCode(EXAMPLES[part])}</small>
+      <textarea
+        className="slot"
+        rows={6}
+        spellCheck={false}
+        aria-label={field.heading}
+        value={typed}
+        onChange={({ target }) => setDraft({ original, typed: target.value })}
+      />
+      <Button
+        variant="primary"
+        onClick={() => sheet.edit((text) => setFenceBody(text, field, body))}
+      >
+        Run it
+      </Button>
     </div>
   );
+}
+
+/** The written part in which an item can be settled, if any. */
+export function partBehind({ sheet, subject }: Whiteboard, item: OpenItem): PartName | undefined {
+  const { lacksFieldOf, part } = item.findings[0] ?? {};
+  if (lacksFieldOf !== undefined)
+    return subject?.system.operations.some(({ id }) => id === lacksFieldOf) ? "api" : "dataModel";
+  if (part !== undefined || item.kind !== "choose") return part;
+  if (item.question.rule === "ask-column") return "dataModel";
+  const { answer = "", edits = [] } = item.question.choices[0] ?? {};
+  const [attribute = ""] = answer.split("=");
+  const { line = 0 } = edits.at(-1) ?? {};
+  const { section = "" } = readParts(sheet.text).findLast((it) => it.line <= line) ?? {};
+  return SOURCES[section] ?? SOURCES[attribute];
 }

@@ -3,7 +3,7 @@ import { ADDRESS } from "../../../workspace/api/addresses.ts";
 import { Icon } from "../../controls/icon.tsx";
 import { ActionButton } from "../actions/action-button.tsx";
 import { pageActions } from "../actions/page-actions.ts";
-import { Hint } from "../review/hint.tsx";
+import { Hint } from "../hints/hint.tsx";
 import { usePage } from "../state/page.ts";
 import { useDispatch } from "../state/use-ui.ts";
 import { useWhiteboard } from "../state/whiteboard.ts";
@@ -29,6 +29,7 @@ export function TopBar({ isStandalone, menu, nextSlot, children }: Props): React
   const [isTaskShown, setTaskShown] = useState(false);
   const actions = pageActions(whiteboard, dispatch);
   const isOnBoard = hasBoard && ui.view === "board";
+  const isInReview = ui.stage === "review" || ui.stage === "defend";
   return (
     <header className="top-bar">
       <div className="top-left">
@@ -75,7 +76,7 @@ export function TopBar({ isStandalone, menu, nextSlot, children }: Props): React
           <ActionButton action={actions.undo} />
           <ActionButton action={actions.redo} />
           {isOnBoard && <ActionButton action={actions.fit} />}
-          {isOnBoard && audience === "candidate" && !ui.isRunLocked && (
+          {isOnBoard && !isInReview && audience === "candidate" && !ui.isRunLocked && (
             <Popup
               label="Hint"
               buttonContent={<Icon name="hint" />}

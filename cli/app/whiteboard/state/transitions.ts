@@ -1,5 +1,5 @@
 import type { Diagram, Scenario } from "../../../../graders/designs/index.ts";
-import type { Fixing, SeenFailure, Stage, UiState } from "./ui-state.ts";
+import type { Stage, UiState } from "./ui-state.ts";
 
 /** The fields that change, or a function that computes them from the current state. */
 export type UiChange = Partial<UiState> | ((ui: UiState) => Partial<UiState>);
@@ -13,17 +13,15 @@ function withIncidents({ incidentRequests }: UiState): Partial<UiState> {
 /** Every way in which the UI state changes. A component calls one as `useDispatch().selectBox(name)`. */
 export const TRANSITIONS = {
   // Stages and views
-  showStage:
-    (stage: Stage): UiChange =>
-    (ui) => ({
-      stage,
-      view: "board",
-      box: undefined,
-      step: undefined,
-      isHintShown: false,
-      ...((stage === "review" || stage === "defend") && withIncidents(ui)),
-      ...(stage === "review" && { fixing: undefined }),
-    }),
+  showStage: (stage: Stage): UiChange => ({
+    stage,
+    view: "board",
+    box: undefined,
+    step: undefined,
+    challenge: undefined,
+    isHintShown: false,
+  }),
+  showFollowUp: (followUp: number): UiChange => ({ stage: "defend", box: undefined, followUp }),
   showView: (view: UiState["view"]): UiChange => ({ view }),
   showHint: (isHintShown: boolean): UiChange => ({ isHintShown }),
   showInterview: (isInterviewShown: boolean): UiChange => ({ isInterviewShown }),
@@ -41,8 +39,6 @@ export const TRANSITIONS = {
   /** Without an ID, Trace picks the first request that has no steps. */
   traceRequest: (diagram: string | undefined): UiChange => ({
     ...TRACE,
-    // Reset, because new steps change the load, and the user should try to size each box again.
-    typedSizes: [],
     diagram,
   }),
   showRequest: ({ id }: Diagram, step: number | undefined): UiChange => ({
@@ -67,31 +63,9 @@ export const TRANSITIONS = {
     ({ scenario }) => ({ scenario: { ...scenario, ...change } }),
   resetScenario: (): UiChange => ({ scenario: {} }),
 
-  // Review: what the user has tried, revealed and fixed
-  typeSize:
-    (boxId: string): UiChange =>
-    ({ typedSizes }) => ({ typedSizes: [...new Set([...typedSizes, boxId])] }),
-  showRepair:
-    (key: string): UiChange =>
-    ({ shownRepairs }) => ({ shownRepairs: [...shownRepairs, key] }),
-  showOptions:
-    (topic: string): UiChange =>
-    ({ shownOptions }) => ({ shownOptions: [...shownOptions, topic] }),
-  leaveOpen:
-    (question: string): UiChange =>
-    ({ leftOpen }) => ({ leftOpen: [...leftOpen, question] }),
-  noteFixed:
-    (headlines: readonly string[]): UiChange =>
-    ({ fixedHeadlines }) => ({ fixedHeadlines: [...fixedHeadlines, ...headlines] }),
-  setFixing: (fixing: Fixing | undefined): UiChange => ({ fixing }),
-  seeFailures:
-    (failures: readonly SeenFailure[]): UiChange =>
-    ({ seenFailures }) => ({ seenFailures: [...new Set([...seenFailures, ...failures])] }),
-
   // Interviews
   startRound: (): UiChange => ({
     isRunLocked: true,
-    fixing: undefined,
     isRunning: false,
     isRevealed: false,
     scenario: {},

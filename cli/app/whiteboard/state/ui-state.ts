@@ -1,4 +1,4 @@
-import type { Lesson, PastFailure, Scenario } from "../../../../graders/designs/index.ts";
+import type { Scenario } from "../../../../graders/designs/index.ts";
 
 export type Stage = "scope" | "draw" | "trace" | "review" | "defend";
 
@@ -21,7 +21,7 @@ export interface UiState {
   readonly isRunning: boolean;
   readonly isRevealed: boolean;
   readonly scenario: Scenario;
-  /** Goes up each time that the user asks for the incidents, or opens Review. */
+  /** Goes up each time that the user asks for the incidents. */
   readonly incidentRequests: number;
   /** A line of the sheet to scroll to. */
   readonly goal?: number | undefined;
@@ -29,34 +29,9 @@ export interface UiState {
   readonly highlight?: string | undefined;
   /** Whether an interview has switched the load and the grade off. */
   readonly isRunLocked: boolean;
-  /** The IDs of the boxes that the user has sized. kata suggests a size only for these. */
-  readonly typedSizes: readonly string[];
-  /** The repairs that the user has asked to see. */
-  readonly shownRepairs: readonly string[];
-  /** The failures that Review has shown, so that its summary can list those that were fixed. */
-  readonly seenFailures: readonly SeenFailure[];
-  /** The headlines of the fixed failures, oldest first. */
-  readonly fixedHeadlines: readonly string[];
-  /** The topics whose options the user has asked to see. */
-  readonly shownOptions: readonly string[];
-  /** The questions that the user has passed over, so that Review can say why they return. */
-  readonly leftOpen: readonly string[];
-  /** The failure that the user has left Review to fix. */
-  readonly fixing?: Fixing | undefined;
-}
-
-/** A copy of the text of the failure being fixed. Draw and Trace show this copy, since they do not grade. */
-export interface Fixing {
-  readonly headline: string;
-  readonly text: string;
-  readonly hints: readonly { idea?: string | undefined; lesson?: Lesson | undefined }[];
-  readonly openCount: number;
-}
-
-export interface SeenFailure extends Omit<PastFailure, "box"> {
-  readonly boxId: string | undefined;
-  /** The value of `Sheet.openCount`, which identifies the document that had the failure. */
-  readonly openCount: number;
+  /** The challenge at which Review opens, or the index of the question at which Defend opens. */
+  readonly challenge?: string | undefined;
+  readonly followUp?: number | undefined;
 }
 
 export const INITIAL_UI: UiState = {
@@ -71,12 +46,6 @@ export const INITIAL_UI: UiState = {
   incidentRequests: 0,
   isRunLocked: false,
   chosenCallers: [],
-  typedSizes: [],
-  shownRepairs: [],
-  seenFailures: [],
-  fixedHeadlines: [],
-  shownOptions: [],
-  leftOpen: [],
 };
 
 /** Turns a box's name into its ID, or the other way. Undefined for a box that is gone. */

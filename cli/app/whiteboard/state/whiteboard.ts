@@ -56,7 +56,8 @@ export function useWhiteboardState(
   const isJudged = subject === undefined ? ui.isRunning : needsGrade(ui);
   const isRunning = isJudged && !ui.isRunLocked;
   const isWanted = useIncidentsWanted(text, ui.incidentRequests);
-  const skipsIncidents = !isWanted && system.design?.incidents !== undefined;
+  const isInReview = ui.view === "board" && (ui.stage === "review" || ui.stage === "defend");
+  const skipsIncidents = !isInReview && !isWanted && system.design?.incidents !== undefined;
   const run = useMemo(
     () =>
       isRunning
@@ -99,7 +100,7 @@ function needsGrade({ stage, view, isHintShown }: UiState): boolean {
 }
 
 /**
- * Whether the user has asked for the incidents since their last edit. An edit never plays one, not even an undo.
+ * Whether the user has asked for the incidents since their last edit. Outside Review, an edit plays none.
  * @param requests how often they have asked
  */
 function useIncidentsWanted(text: string, requests: number): boolean {

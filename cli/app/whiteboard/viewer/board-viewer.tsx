@@ -1,7 +1,7 @@
 import type { ReactElement } from "react";
 import { findBox } from "../../../../graders/designs/index.ts";
 import { BoxEvents, EventBar } from "../board/event-bar.tsx";
-import { HasLessons } from "../findings/idea-text.tsx";
+import { HasLessons } from "../findings/lesson-link.tsx";
 import { TechnologyLinks } from "../findings/technology-links.tsx";
 import { DispatchContext } from "../state/use-ui.ts";
 import { WhiteboardContext } from "../state/whiteboard.ts";

@@ -14,7 +14,7 @@ export interface Basic {
 export function basicsOf({ design, emptyParts }: WorksheetReport): Basic[] {
   if (design === null) return [];
   const { checks, isComputed } = design;
-  const ofRequests = checks.filter(({ id }) => /^(?:request\.|jobs|flow|exact)/.test(id));
+  const ofRequests = checks.filter(({ id }) => isAboutRequests(id));
   const ofParts = checks.filter(({ part }) => part !== undefined);
   const isThin = emptyParts.includes("api") || emptyParts.includes("dataModel");
   const ifNothingFound = isComputed ? "passed" : "not-checked";
@@ -32,6 +32,10 @@ export function basicsOf({ design, emptyParts }: WorksheetReport): Basic[] {
     if (state !== undefined && !isListed) basics.push({ id: check.id, title: check.label, state });
   }
   return basics;
+}
+
+export function isAboutRequests(check: string): boolean {
+  return /^(?:request\.|jobs|flow|exact)/.test(check);
 }
 
 function worstOf(checks: readonly Check[]): ChallengeState | undefined {

@@ -10,7 +10,7 @@ import { type ToDo, toSettle, type WrittenPart } from "./to-do.ts";
 import { missingSupply, unfinishedRequests } from "./unfinished-requests.ts";
 import { isInForce } from "../../task/editions/editions.ts";
 
-const IMPROVEMENTS = {
+export const IMPROVEMENTS = {
   dataModel: "data-model-to-improve",
   api: "api-to-improve",
   estimates: "estimates-to-improve",

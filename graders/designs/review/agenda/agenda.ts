@@ -1,70 +1,104 @@
 import type { Calculation } from "../../calculate/calculation.ts";
+import { basicsOf, isAboutRequests } from "../advice/basics.ts";
 import type { ReportedFinding } from "../advice/findings.ts";
 import type { WrittenPart } from "../advice/to-do.ts";
+import type { ChallengeState, ChallengeVerdict } from "../challenges/challenge-verdict.ts";
 import type { WorksheetReport } from "../points/worksheet-report.ts";
 import type { Subject } from "../verdict/subject.ts";
 import { distinctCauses, type Failure, failuresOf } from "./failures.ts";
-import { isAboutMeaning, type OpenItem, openItemsOf } from "./open-items.ts";
-import { survivedBy, trustedIn, uncheckedBoxes, uncheckedIn } from "./summary.ts";
+import { isAboutMeaning, type OpenItem, openItemsOf, writeItem } from "./open-items.ts";
 
-/** What Review shows, in this order. Each list can grow, so any count of it is only an estimate. */
-export interface Agenda {
-  /** To be asked one at a time, since an answer may settle or raise others. */
-  readonly open: readonly OpenItem[];
-  /** Whether more questions wait until a failure is fixed. */
-  readonly hasWaiting: boolean;
-  /** The worst few failures, one for each cause. */
-  readonly pinned: readonly Failure[];
-  /** One failure for each cause, worst first. The pinned ones are its beginning. */
-  readonly causes: readonly Failure[];
-  /** Also those that are not pinned, which must not be taken for fixed. */
-  readonly failures: readonly Failure[];
-  readonly survived: readonly string[];
-  readonly unchecked: readonly string[];
-  /** The part of `unchecked` for which kata has taken the author's word. */
-  readonly trusted: readonly string[];
-  /** The boxes that some of `unchecked` is about. */
-  readonly uncheckedBoxes: readonly string[];
-  /** The part to work on, if the sheet does not pass even with nothing open and nothing broken. */
-  readonly weakPart: WrittenPart | undefined;
+/** A challenge, or another requirement of a pass, with what the user has left to do for it. */
+export interface AgendaEntry {
+  readonly id: string;
+  readonly title: string;
+  readonly state: ChallengeState;
+  readonly challenge?: ChallengeVerdict;
+  /** Whether the sheet can pass without these items. */
+  readonly isOptional?: boolean;
+  readonly items: readonly OpenItem[];
 }
 
-const MAX_PINNED = 3;
+/** The entries beside the challenges. Their IDs have a dot, which no challenge's ID has. */
+export const REQUESTS_ENTRY = "basic.requests";
+const PARTS_ENTRY = "basic.apiAndTables";
+const OTHER_ENTRY = "basic.other";
+const POINTS_ENTRY = "basic.points";
+
 const PARTS = ["estimates", "dataModel", "api"] as const;
 
+/** What Review lists, in the order in which to work through it. */
 export function agendaOf(
   { system, task }: Subject,
   report: WorksheetReport,
-  calculation: Calculation,
+  { blueprint }: Calculation,
   findings: readonly ReportedFinding[],
-): Agenda {
-  const { design, reached, emptyParts } = report;
-  const { blueprint } = calculation;
-  const failures = failuresOf(system.design ?? task, blueprint, findings);
+): AgendaEntry[] {
+  const definition = system.design ?? task;
+  const failures = failuresOf(definition, blueprint, findings);
+  const open = openItemsOf(definition, report, blueprint, findings);
+  const itemsOf = (id: string): OpenItem[] => {
+    const asked = open.filter((item) => entriesOf(item).includes(id));
+    const broken = distinctCauses(failures.filter(({ finding }) => entryOf(finding) === id));
+    return [
+      ...asked.filter(isAboutMeaning),
+      ...broken.map(failureItem),
+      ...asked.filter((item) => !isAboutMeaning(item)),
+    ];
+  };
+  const basic = (id: string, title: string, ifEmpty: ChallengeState = "passed"): AgendaEntry => {
+    const items = itemsOf(id);
+    const ifOpen = items.some(({ kind }) => kind === "failure") ? "failed" : "needs-answer";
+    return { id, title, items, state: items.length === 0 ? ifEmpty : ifOpen };
+  };
+
+  const [requests, parts] = basicsOf(report);
+  const entries = [basic(REQUESTS_ENTRY, "Requests work", requests?.state)];
+  for (const challenge of report.design?.challenges ?? []) {
+    const { id, title, state } = challenge;
+    entries.push({ id, title, state, challenge, items: itemsOf(id) });
+  }
+  entries.push(basic(PARTS_ENTRY, "API and tables", parts?.state));
+  const other = basic(OTHER_ENTRY, "Also broke");
+  if (other.state === "failed") entries.push(other);
+  if (other.state === "needs-answer") entries.push({ ...other, title: "Also needed" });
+
+  const lacksOnlyPoints = !report.reached && entries.every(({ items }) => items.length === 0);
+  const items = itemsOf(POINTS_ENTRY);
+  if (lacksOnlyPoints) items.unshift(...weakParts(report).slice(0, 1).map(writeItem));
+  const title = lacksOnlyPoints ? "Too few points" : "Weak spots";
+  const isOptional = !lacksOnlyPoints;
+  if (items.length > 0)
+    entries.push({ id: POINTS_ENTRY, title, state: "needs-answer", items, isOptional });
+  return entries;
+}
+
+function failureItem(failure: Failure): OpenItem {
+  const { key, line, place, finding } = failure;
+  return { kind: "failure", key, line, place, says: finding, findings: [finding], failure };
+}
+
+/** One question can hold up several challenges. */
+function entriesOf(item: OpenItem): string[] {
+  if (item.kind === "write" && item.findings.length === 0) return [PARTS_ENTRY];
+  const ids = item.findings.map(entryOf);
+  if (isAboutMeaning(item) || ids.length === 0) return [REQUESTS_ENTRY, ...ids];
+  const challenges = item.findings.flatMap(({ challenge }) => challenge ?? []);
+  return challenges.length > 0 ? challenges : ids;
+}
+
+function entryOf({ challenge, check, part, isGate }: ReportedFinding): string {
+  if (challenge !== undefined) return challenge;
+  if (!isGate) return POINTS_ENTRY;
+  if (part !== undefined) return PARTS_ENTRY;
+  return isAboutRequests(check) ? REQUESTS_ENTRY : OTHER_ENTRY;
+}
+
+/** The written parts that are too thin for a pass, and then those that have lost the most points. */
+function weakParts(report: WorksheetReport): WrittenPart[] {
   const lost = (part: WrittenPart): number => report[part].of - report[part].points;
-  const [weakest] = PARTS.toSorted((a, b) => lost(b) - lost(a));
-  const isBroken = design?.isComputed === true && failures.some(({ finding }) => finding.isGate);
-  const causes = distinctCauses(failures);
-  const pinned = causes.slice(0, MAX_PINNED);
-  const gates = pinned.filter(({ finding }) => finding.isGate);
-  const waits = (item: OpenItem): boolean => {
-    // No answer can now make the design pass, and there is no pin left for another failure.
-    if (gates.length === MAX_PINNED) return !isAboutMeaning(item);
-    const feared = item.kind === "tick" ? task.headlines?.[`question.${item.id}`] : undefined;
-    const [title] = [feared].flat();
-    return (isBroken && item.canWait === true) || gates.some(({ headline }) => headline === title);
-  };
-  const items = openItemsOf(report, blueprint, findings);
-  return {
-    open: items.filter((item) => !waits(item)),
-    hasWaiting: items.some(waits),
-    pinned,
-    causes,
-    failures,
-    survived: design === null ? [] : survivedBy(design, calculation, failures),
-    unchecked: design === null ? [] : uncheckedIn(design, blueprint),
-    trusted: design === null ? [] : trustedIn(design, blueprint),
-    uncheckedBoxes: design === null ? [] : uncheckedBoxes(design, blueprint),
-    weakPart: reached ? undefined : (PARTS.find((it) => emptyParts.includes(it)) ?? weakest),
-  };
+  return [
+    ...PARTS.filter((part) => report.emptyParts.includes(part)),
+    ...PARTS.filter((part) => lost(part) > 0).toSorted((a, b) => lost(b) - lost(a)),
+  ];
 }

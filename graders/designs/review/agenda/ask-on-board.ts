@@ -23,9 +23,9 @@ const PLAIN_QUESTIONS: Partial<Record<AttributeName, string>> = {
 export function askOnBoard(blueprint: Blueprint, { rule, params }: Diagnostic): string | undefined {
   switch (rule) {
     case "ask-stand-in":
-      return `${lackText(blueprint.task, params.step)} What does that instead?`;
+      return lackText(blueprint.task, params.step);
     case "ask-supporting-step":
-      return `You answered: “${asSentence(params.choice ?? params.answer)}” Which step does this?`;
+      return `kata finds no step for your answer “${asSentence(params.choice ?? params.answer)}”`;
     case "key-column-to-write":
       return `Write the table \`${ownNameOf(blueprint, params.table) ?? params.table}\`, so that a retry cannot add a second row.`;
     case "ask-attribute":
@@ -88,16 +88,6 @@ function dataOfTable({ task, design }: Blueprint, words: string): string[] {
   return Object.keys(task.data).filter(
     (name) => id !== undefined && task.data[name]?.entity === id,
   );
-}
-
-/** How to draw what is lacking, for somebody who believes that their steps do it already. */
-export function howToDraw({ hops }: Blueprint, step: string): string | undefined {
-  const [verb, name] = step.split(" ");
-  if (verb === "work") return "Add it with “Heavy work”.";
-  if (verb !== "read" && verb !== "write") return undefined;
-  return hops.some((hop) => hop.name === name)
-    ? `In Trace, click “${verb}” beside that data.`
-    : `In Trace, click a store to add this data, and then click “${verb}” beside it. If it is a column, name it in its table, and ${verb} that table.`;
 }
 
 /** What a request fails to do without this step, in the task's words and not in the notation's. */

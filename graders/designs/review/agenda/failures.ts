@@ -143,6 +143,6 @@ function hasSameCause(a: Failure, b: Failure): boolean {
 }
 
 /** Whether a box fails for having too much to do. */
-export function isStrain({ check }: ReportedFinding): boolean {
+function isStrain({ check }: ReportedFinding): boolean {
   return STRAINS.has(familyOf(check));
 }

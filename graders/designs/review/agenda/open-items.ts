@@ -1,17 +1,19 @@
 import type { Blueprint } from "../../calculate/blueprint.ts";
 import type { OpenQuestion } from "../../design/open-question.ts";
-import { familyOf } from "../../rules/look-up.ts";
+import type { Choice } from "../../design/choice.ts";
+import type { DesignTask } from "../../task/design-parts.ts";
 import { type Diagnostic, diagnosticKey } from "../../text/diagnostic.ts";
 import type { ReportedFinding } from "../advice/findings.ts";
-import { leftToDo } from "../advice/left-to-do.ts";
+import { IMPROVEMENTS, leftToDo } from "../advice/left-to-do.ts";
 import type { ToDo, WrittenPart } from "../advice/to-do.ts";
 import type { WorksheetReport } from "../points/worksheet-report.ts";
-import type { DesignVerdict } from "../verdict/design-verdict.ts";
 import { inOwnWords } from "../verdict/in-own-words.ts";
-import { askOnBoard, howToDraw, lackText, withOwnColumns, withOwnRow } from "./ask-on-board.ts";
+import { type AnswerBy, answerBy, confirmationOf } from "./answer-by.ts";
+import { askOnBoard, lackText, withOwnColumns, withOwnRow } from "./ask-on-board.ts";
+import { type Failure, failuresOf } from "./failures.ts";
 import { type BoardPlace, placeOf } from "./place.ts";
 
-/** Something that kata must hear from the user before it can judge. */
+/** Something that the user has to fix, or that kata must hear before it can judge. */
 export type OpenItem = {
   readonly key: string;
   readonly place: BoardPlace;
@@ -20,10 +22,12 @@ export type OpenItem = {
   readonly line: number | undefined;
   /** Replaces the wording of `says`, which is then a hint. */
   readonly ask?: string | undefined;
-  /** Whether what is already known to be broken comes first. */
-  readonly canWait?: boolean;
+  /** The findings that this item would settle. */
+  readonly findings: readonly ReportedFinding[];
+  /** What breaks. For a question, what breaks under kata's assumption. */
+  readonly failure?: Failure | undefined;
 } & (
-  | { readonly kind: "unreadable" | "draw" | "size" | "partitionKey" }
+  | { readonly kind: "failure" | "clarify" | "unreadable" | "draw" | "size" | "partitionKey" }
   | { readonly kind: "proposals"; readonly questions: readonly OpenQuestion[] }
   | {
       readonly kind: "trace";
@@ -33,10 +37,15 @@ export type OpenItem = {
       readonly step: string;
       readonly lack: string;
     }
-  | { readonly kind: "choose"; readonly question: OpenQuestion }
+  | {
+      readonly kind: "choose";
+      readonly question: OpenQuestion;
+      readonly answerBy: AnswerBy;
+      /** The answer that confirms kata's assumption. */
+      readonly confirmation: Choice | undefined;
+    }
   /** `id` is that of the task's question. */
   | { readonly kind: "tick"; readonly id: string }
-  | { readonly kind: "clarify"; readonly finding: ReportedFinding }
   | { readonly kind: "write"; readonly part: WrittenPart }
 );
 
@@ -47,6 +56,7 @@ const ORDER: readonly OpenItem["kind"][] = [
   "draw",
   "trace",
   "choose",
+  "failure",
   "clarify",
   "tick",
   "size",
@@ -56,17 +66,20 @@ const ORDER: readonly OpenItem["kind"][] = [
 
 /** What a step means depends on the kinds of its boxes, and on what its data is. */
 const MEANINGS = new Set(["confirm-kind", "ask-data", "ask-provider"]);
-const ABOUT_TABLES = new Set(["ask-table", "ask-table-column"]);
 const SIZES = /^(?:(?:machines|copies|shards)-missing|incident-needs-size)$/;
 
 /** What is open, in the order in which to ask. A sheet that passes may still have questions that earn points. */
 export function openItemsOf(
+  definition: DesignTask,
   report: WorksheetReport,
   blueprint: Blueprint,
   findings: readonly ReportedFinding[],
 ): OpenItem[] {
   const { design } = report;
   if (design === null) return [];
+  const all = design.checks.flatMap(({ id, label, part, faults }) =>
+    faults.map((fault): ReportedFinding => ({ ...fault, check: id, label, part })),
+  );
   const items: OpenItem[] = [];
   for (const toDo of leftToDo({ ...report, reached: false }, blueprint, findings)) {
     // Points can wait for the end, and tables and operations until the requests work.
@@ -75,20 +88,31 @@ export function openItemsOf(
       (toDo.part === "estimates" || toDo.says.rule.endsWith("-to-improve") || !design.isComputed);
     const item = isLater ? undefined : itemOf(toDo, blueprint, design.questions);
     if (item === undefined || items.some(({ key }) => key === item.key)) continue;
-    const canWait = ABOUT_TABLES.has(toDo.says.rule) || isForPoints(design, toDo);
-    items.push({ ...item, canWait, ask: askOnBoard(blueprint, toDo.says) });
+    const own = toDo.kind === "settle" ? [toDo.finding] : all.filter((it) => isBehind(it, toDo));
+    const [failure] = failuresOf(definition, blueprint, own.flatMap(underAssumption));
+    items.push({ ...item, findings: own, failure, ask: askOnBoard(blueprint, toDo.says) });
   }
   const rank = ({ kind, says }: OpenItem): number =>
     MEANINGS.has(says.rule) ? 0.5 : ORDER.indexOf(kind);
   return items.toSorted((a, b) => rank(a) - rank(b));
 }
 
-/** Whether it belongs to one of the task's questions that no pass depends on. */
-function isForPoints({ checks }: DesignVerdict, toDo: ToDo): boolean {
-  if (toDo.kind === "settle")
-    return familyOf(toDo.finding.check) === "question" && !toDo.finding.isGate;
-  const faults = checks.filter(({ id }) => familyOf(id) === "question").flatMap((it) => it.faults);
-  return faults.some((fault) => !fault.isGate && diagnosticKey(fault) === diagnosticKey(toDo.says));
+/** Whether a finding is a reason for a to-do. */
+function isBehind(finding: ReportedFinding, toDo: ToDo): boolean {
+  const { asks, check, line = 0 } = finding;
+  if (toDo.kind === "draw") return check === `request.${toDo.request}` && line === toDo.line;
+  if (toDo.says.rule === "key-column-to-write" && asks?.attribute === "column") return true;
+  if (toDo.kind !== "answer" || asks === undefined)
+    return diagnosticKey(finding) === diagnosticKey(toDo.says);
+  const { lines, choices } = toDo.question;
+  return lines.includes(line) && choices.some((it) => it.answer.startsWith(`${asks.attribute}=`));
+}
+
+/** The failure that a question becomes if the user confirms kata's assumption. */
+function underAssumption({ assumes, ifNone, ...asked }: ReportedFinding): ReportedFinding | [] {
+  const { check, label, isGate } = asked;
+  if (assumes !== undefined) return { ...assumes.breaks, label };
+  return ifNone ? { ...ifNone, line: ifNone.line ?? asked.line, check, label, isGate } : [];
 }
 
 function itemOf(
@@ -98,7 +122,13 @@ function itemOf(
 ): OpenItem | undefined {
   const { says, line } = toDo;
   const place = placeOf(blueprint, says, line);
-  const item = { key: diagnosticKey(says), line, place, says: inOwnWords(blueprint, says) };
+  const item = {
+    key: diagnosticKey(says),
+    line,
+    place,
+    findings: [],
+    says: inOwnWords(blueprint, says),
+  };
   switch (toDo.kind) {
     case "correct":
       return { ...item, kind: "unreadable" };
@@ -111,7 +141,7 @@ function itemOf(
       const route = blueprint.route(request);
       const [step = ""] = [...steps, ...(route?.missingSteps ?? [])];
       const isBegun = (route?.hops.length ?? 0) > 0;
-      const lack = [lackText(blueprint.task, step), howToDraw(blueprint, step)].join(" ").trim();
+      const lack = lackText(blueprint.task, step);
       return { ...item, place: {}, kind: "trace", request, isBegun, step, lack };
     }
     case "answer":
@@ -126,7 +156,7 @@ function itemOf(
       if (check === "sizes") return { ...item, kind: "partitionKey" };
       return rule === "not-answered" || rule === "several-answers"
         ? { ...item, key: check, place: {}, kind: "tick", id: check.slice("question.".length) }
-        : { ...item, kind: "clarify", finding };
+        : { ...item, kind: "clarify" };
     }
     default:
       return undefined;
@@ -144,11 +174,33 @@ export function questionItem(blueprint: Blueprint, asked: OpenQuestion): OpenIte
     place: placeOf(blueprint, asked, line),
     says: question,
     ask: askOnBoard(blueprint, asked),
+    findings: [],
     question,
+    answerBy: answerBy(blueprint.task, asked),
+    confirmation: confirmationOf(blueprint.task, asked),
   } as const;
   // The line of these questions only stores their answer.
-  if (asked.rule === "ask-supporting-step") return { ...item, place: {}, line: undefined };
-  return asked.rule === "ask-stand-in" ? { ...item, place: {} } : item;
+  return item.answerBy === "newStep" ? { ...item, place: {} } : item;
+}
+
+/** One of the task's own questions, whether or not it has been answered. */
+export function tickItem(id: string): OpenItem {
+  const says = { rule: "not-answered", params: { lastLetter: "" } } as const;
+  return {
+    kind: "tick",
+    id,
+    key: `question.${id}`,
+    says,
+    line: undefined,
+    place: {},
+    findings: [],
+  };
+}
+
+/** A written part that has too few points. */
+export function writeItem(part: WrittenPart): OpenItem {
+  const says = { rule: IMPROVEMENTS[part] };
+  return { kind: "write", part, key: part, says, line: undefined, place: {}, findings: [] };
 }
 
 /** Whether an answer can change what the steps mean, and so whether any failure is real. */

@@ -16,6 +16,14 @@ export interface ChallengeVerdict extends ChallengeNotes {
 
 /** The count that ends a report: "5 of 6 challenges passed, 1 on your word". */
 export function challengeCount(challenges: readonly Pick<ChallengeVerdict, "state">[]): string {
+  const passed = challenges.filter(({ state }) => state === "passed").length;
+  return [`${passed} of ${challenges.length} challenges passed`, ...countsByState(challenges)].join(
+    ", ",
+  );
+}
+
+/** The counts of the challenges that have not passed, such as "1 on your word". */
+export function countsByState(challenges: readonly Pick<ChallengeVerdict, "state">[]): string[] {
   const count = (state: ChallengeState): number =>
     challenges.filter((it) => it.state === state).length;
   const others: [ChallengeState, string][] = [
@@ -24,7 +32,7 @@ export function challengeCount(challenges: readonly Pick<ChallengeVerdict, "stat
     ["on-your-word", "on your word"],
     ["not-checked", "not checked"],
   ];
-  const parts = [`${count("passed")} of ${challenges.length} challenges passed`];
+  const parts: string[] = [];
   for (const [state, words] of others) if (count(state) > 0) parts.push(`${count(state)} ${words}`);
-  return parts.join(", ");
+  return parts;
 }

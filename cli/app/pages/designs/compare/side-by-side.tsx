@@ -8,7 +8,7 @@ import {
 } from "../../../../../graders/designs/index.ts";
 import { Card } from "../../../../ui/parts/card.tsx";
 import type { PageData } from "../../../../ui/worksheet/page-data.ts";
-import { HasLessons } from "../../../whiteboard/findings/idea-text.tsx";
+import { HasLessons } from "../../../whiteboard/findings/lesson-link.tsx";
 import { BoardViewer } from "../../../whiteboard/viewer/board-viewer.tsx";
 import { GapNotice } from "./gap-notice.tsx";
 import { TopicCard } from "./topic-card.tsx";

@@ -3,7 +3,7 @@ import { type Diagnostic, messageOf, statementOf } from "../../../../../graders/
 import { Button } from "../../../../ui/parts/button.tsx";
 import { Card } from "../../../../ui/parts/card.tsx";
 import { withCode } from "../../../whiteboard/findings/findings.tsx";
-import { IdeaText } from "../../../whiteboard/findings/idea-text.tsx";
+import { LessonLink } from "../../../whiteboard/findings/lesson-link.tsx";
 import type { Account, Topic } from "./topic.ts";
 
 interface Props {
@@ -59,7 +59,11 @@ function AccountText(props: {
         return (
           <div key={at} className="weakness">
             <p>{withCode(statementOf(fault))}</p>
-            {isFirstOfRule(fault) && <IdeaText idea={idea} lesson={lesson} />}
+            {isFirstOfRule(fault) && idea && (
+              <p className="soft">
+                {withCode(idea)} <LessonLink lesson={lesson} />
+              </p>
+            )}
           </div>
         );
       })}

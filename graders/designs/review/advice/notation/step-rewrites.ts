@@ -19,7 +19,7 @@ import { stringParams } from "../../../text/diagnostic.ts";
 import { type Failure, replacing, type Rewrite } from "./rewrite.ts";
 
 /** The values to try in place of a stated value, after those of our own design. */
-const SAFE_VALUES: Readonly<Record<string, readonly string[]>> = {
+export const SAFE_VALUES: Readonly<Record<string, readonly string[]>> = {
   guard: ["state", "version", "unique", "atomic"],
   key: ["caller"],
   ack: ["after", "stored"],

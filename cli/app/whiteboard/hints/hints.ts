@@ -1,0 +1,55 @@
+import { type AgendaEntry, type DesignTask } from "../../../../graders/designs/index.ts";
+import { KINDS } from "../layout/kinds.ts";
+import type { Whiteboard } from "../state/whiteboard.ts";
+
+const REQUIREMENTS = "Who uses this system, and what must never go wrong for them?";
+const ESTIMATES =
+  "Turn each daily figure into a rate. A day has about 100,000 seconds, and the peak is a few times the average.";
+
+/** The hints for where the user is, from a nudge to the concrete idea. */
+export function hintsFor(
+  { ui, subject, run }: Whiteboard,
+  agenda: readonly AgendaEntry[],
+): string[] {
+  if (ui.stage === "scope") {
+    const hasMissed = run?.report.estimates.rows.some((it) => it.answer !== "" && it.credit < 1);
+    return hasMissed === true ? [ESTIMATES] : [REQUIREMENTS, ESTIMATES];
+  }
+  const traces = agenda.flatMap(({ items }) => items).filter((item) => item.kind === "trace");
+  const trace = traces.find(({ request }) => request === ui.diagram) ?? traces[0];
+  if (trace === undefined || subject === undefined)
+    return ["Your requests are traced. Open Review to see what breaks."];
+  return [
+    `Walk through “${subject.task.requests[trace.request]?.label}”. Which box gets it, what must that box find out, and what must be remembered?`,
+    trace.lack,
+    stepIdea(subject.task, trace.request, trace.step),
+  ];
+}
+
+/** What to put on the board for a step that a request lacks. */
+export function stepIdea({ data, requests }: DesignTask, request: string, step: string): string {
+  const [verb = "", name = ""] = step.split(" ");
+  const { neverWaitsFor = {}, mustFollow = [] } = requests[request] ?? {};
+  if (step in neverWaitsFor)
+    return mustFollow.includes(step)
+      ? "The user must not wait for this, and a crash must not lose it. Feed a queue from the database, and let a worker do it."
+      : "The user must not wait for this. Put it into a queue, and let a worker do it.";
+  const kinds = data[name]?.needs?.kinds.map((kind) => KINDS[kind].name).join(" or ");
+  switch (verb) {
+    case "read":
+    case "write":
+      return `Add this data to a store${kinds ? ` (${kinds})` : ""}, with an arrow from a service. In Trace, click “${verb}” on its row.`;
+    case "call":
+      return "Add a provider, with an arrow from one of your servers. In Trace, click it.";
+    case "visit":
+      return "Add a provider, with an arrow from the client. In Trace, click it.";
+    case "push":
+      return "Draw an arrow from a server to the client that waits. In Trace, click that client.";
+    case "hold":
+      return "In the menu of the client's step, keep the connection open, or poll on a timer.";
+    case "send":
+      return "Add a queue, with a worker behind it, and trace the request through both.";
+    default:
+      return "Add a box for this work, and trace the request to it.";
+  }
+}

@@ -1,0 +1,143 @@
+import { type ReactElement, useEffect, useRef, useState } from "react";
+import {
+  type AgendaEntry,
+  countRepair,
+  type OpenItem,
+  techniqueUsed,
+} from "../../../../graders/designs/index.ts";
+import { withChallengeNote } from "../../../../graders/worksheets/index.ts";
+import { Button } from "../../../ui/parts/button.tsx";
+import { Icon } from "../../controls/icon.tsx";
+import { useWhiteboard } from "../state/whiteboard.ts";
+import { ChallengeHelp } from "./challenge-help.tsx";
+import { StateMark, stateText } from "./challenge-row.tsx";
+import { ItemPrompt } from "./item-prompt.tsx";
+import { Misreading } from "./misreading.tsx";
+import { NoteForm } from "./note-form.tsx";
+import { RequestSteps } from "./request-steps.tsx";
+import { SettledEntry } from "./settled-entry.tsx";
+import { useGuide } from "./use-guide.ts";
+import { useRerunNotice } from "./use-rerun-notice.ts";
+import { useStepEditing } from "./use-step-editing.ts";
+
+interface Props {
+  readonly entry: AgendaEntry;
+  readonly item: OpenItem | undefined;
+  /** The step that blocks the run in the tray. */
+  readonly blockedLine: number | undefined;
+  /** A step to edit at once. */
+  readonly editedLine: number | undefined;
+  readonly onItem: (index: number) => void;
+  readonly onNext: () => void;
+}
+
+/** The open challenge: the steps that it is about, and what to do next. */
+export function ChallengeCard({
+  entry,
+  item,
+  blockedLine,
+  editedLine,
+  onItem,
+  onNext,
+}: Props): ReactElement {
+  const { id, title, state, challenge, items } = entry;
+  const { sheet, run } = useWhiteboard();
+  const guide = useGuide(id);
+  const blueprint = state === "passed" ? run?.calculation?.blueprint : undefined;
+  const technique = blueprint && guide && techniqueUsed(blueprint, guide, blockedLine);
+  const steps = useStepEditing({
+    item,
+    guide,
+    goodLine: blockedLine ?? technique?.line,
+    editedLine,
+  });
+  const notice = useRerunNotice(items);
+  const [isHelped, setHelped] = useState(false);
+  const [isMisread, setMisread] = useState(false);
+  const [ownWords, setOwnWords] = useState<string>();
+
+  const heading = useRef<HTMLHeadingElement>(null);
+  useEffect(() => {
+    heading.current?.closest("li")?.scrollIntoView({ block: "nearest" });
+  }, [state, isHelped, isMisread]);
+  useEffect(() => {
+    // Most actions remove their own button, which would leave the keyboard at the top of the page.
+    if (document.activeElement?.matches("body, .stage-switch *"))
+      heading.current?.focus({ preventScroll: true });
+  }, [state, item?.key, isHelped, isMisread, ownWords, steps.editing]);
+
+  const askForHelp = (): void => {
+    setHelped(true);
+    if (challenge === undefined) sheet.edit(countRepair);
+    else if (challenge.withHelp !== true)
+      sheet.edit((text) => withChallengeNote(text, `help ${id}`));
+  };
+  const explainInstead = (typed: string): void => {
+    steps.edit(undefined);
+    setOwnWords(typed);
+  };
+  const isBusy = steps.editing !== undefined || isMisread || ownWords !== undefined;
+  const position = item === undefined ? 0 : items.indexOf(item) + 1;
+  return (
+    <li className="challenge-card" data-state={state}>
+      <header className="challenge-head">
+        <StateMark state={state} />
+        <h3 ref={heading} tabIndex={-1}>
+          {title}
+        </h3>
+        <small role="status">
+          <em>{stateText(entry)}</em>
+          {notice && ` · ${notice}`}
+        </small>
+      </header>
+      <RequestSteps steps={steps} onNoPhrase={challenge && explainInstead} />
+      {item && isHelped && !isMisread && <ChallengeHelp guide={guide} item={item} />}
+      {item && !isBusy && (
+        <ItemPrompt key={item.key} item={item} steps={steps} isBrief={isHelped}>
+          {!isHelped && <Button onClick={askForHelp}>I don’t know</Button>}
+        </ItemPrompt>
+      )}
+      {!item && !isBusy && (
+        <>
+          <SettledEntry entry={entry} technique={technique} onExplain={() => explainInstead("")} />
+          <Button variant="primary" onClick={onNext}>
+            Next <Icon name="next" />
+          </Button>
+        </>
+      )}
+      {challenge && ownWords !== undefined && (
+        <NoteForm
+          kind="explain"
+          challenge={challenge}
+          draft={ownWords}
+          onDone={() => setOwnWords(undefined)}
+        />
+      )}
+      {isMisread && (
+        <Misreading
+          challenge={challenge}
+          item={item}
+          steps={steps}
+          onDone={() => setMisread(false)}
+        />
+      )}
+      {!isBusy && (
+        <footer className="review-links">
+          <Button variant="link" onClick={() => setMisread(true)}>
+            kata misread something
+          </Button>
+          {items.length > 1 && (
+            <Button variant="link" onClick={() => onItem(position % items.length)}>
+              Problem {position} of {items.length} ›
+            </Button>
+          )}
+          {item && (
+            <Button variant="link" onClick={onNext}>
+              Skip
+            </Button>
+          )}
+        </footer>
+      )}
+    </li>
+  );
+}

@@ -1,0 +1,87 @@
+import { type ReactElement, useId, useState } from "react";
+import {
+  dropAbandonedArrows,
+  LETTERS,
+  type OpenQuestion,
+  SOMETHING_ELSE,
+  tickAnswer,
+  withEdits,
+} from "../../../../graders/designs/index.ts";
+import { Button } from "../../../ui/parts/button.tsx";
+import { withCode } from "../findings/findings.tsx";
+import { useWhiteboard } from "../state/whiteboard.ts";
+import { withSettings } from "../watch/remedies.ts";
+import { choiceText, SOMETHING_ELSE_TEXT } from "./choice-text.ts";
+import { PolicyForm } from "./policy-form.tsx";
+
+interface Answer {
+  readonly text: string;
+  readonly isGiven?: boolean;
+  readonly change: (sheet: string) => string;
+}
+
+/** The answers to a question that no step can state, such as which of the user's columns holds a status. */
+export function QuestionChoices({ question }: { readonly question: OpenQuestion }): ReactElement {
+  const { sheet } = useWhiteboard();
+  if (question.rule === "ask-policy" && question.params.topic === "strain")
+    return (
+      <PolicyForm
+        choices={question.choices}
+        onSubmit={(policy) => sheet.edit((text) => withSettings(text, policy))}
+      />
+    );
+  const answers = question.choices.map((choice): Answer => ({
+    text: choiceText(question, choice),
+    change: (text) => dropAbandonedArrows(text, withEdits(text, choice.edits)),
+  }));
+  return <ChoiceList answers={answers} />;
+}
+
+/** A question of an older sheet or a pack, whose answer is ticked. */
+export function TickedQuestion({ id }: { readonly id: string }): ReactElement {
+  const { subject, run } = useWhiteboard();
+  const given = run?.calculation?.blueprint.design.answers.get(id)?.letters ?? [];
+  const answerOf = (text: string, letter: string): Answer => ({
+    text,
+    isGiven: given.includes(letter),
+    change: (sheet) => tickAnswer(sheet, id, letter),
+  });
+  const { options = [] } = subject?.task.questions[id] ?? {};
+  const answers = options.map(({ text }, at) => answerOf(text, LETTERS.charAt(at)));
+  return (
+    <ChoiceList answers={[...answers, answerOf(SOMETHING_ELSE_TEXT, SOMETHING_ELSE.letter)]} />
+  );
+}
+
+/** A radio list. It has a button, because the arrow keys check each radio that they pass. */
+function ChoiceList({ answers }: { readonly answers: readonly Answer[] }): ReactElement {
+  const { sheet } = useWhiteboard();
+  const name = useId();
+  const [picked, pick] = useState(answers.findIndex(({ isGiven }) => isGiven));
+  return (
+    <form
+      className="review-choices"
+      onSubmit={(event) => {
+        event.preventDefault();
+        const answer = answers[picked];
+        if (answer !== undefined) sheet.edit(answer.change);
+      }}
+    >
+      {answers.map(({ text }, at) => (
+        <label key={at}>
+          <input
+            type="radio"
+            name={name}
+            required
+            checked={at === picked}
+            onChange={() => pick(at)}
+          />
+          <span>{withCode(text)}</span>
+        </label>
+      ))}
+      <Button type="submit" variant="primary">
+        Answer
+      </Button>
+    </form>
+  );
+}

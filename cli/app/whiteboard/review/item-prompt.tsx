@@ -1,0 +1,197 @@
+import type { ReactElement, ReactNode } from "react";
+import {
+  type Choice,
+  findBox,
+  isAboutSize,
+  messageOf,
+  type OpenItem,
+  skipEstimates,
+  textOf,
+  withEdits,
+} from "../../../../graders/designs/index.ts";
+import { Button } from "../../../ui/parts/button.tsx";
+import { withCode } from "../findings/findings.tsx";
+import { useDispatch } from "../state/use-ui.ts";
+import { useWhiteboard } from "../state/whiteboard.ts";
+import { QuestionChoices, TickedQuestion } from "./choice-list.tsx";
+import { SizeForm } from "./size-form.tsx";
+import { useShow } from "./use-show.ts";
+import type { StepEditing } from "./use-step-editing.ts";
+import { partBehind, WrittenPart } from "./written-part.tsx";
+
+type Action = readonly [label: string, act: () => void];
+
+interface Prompt {
+  /** What kata has seen or assumed. */
+  readonly context?: string | undefined;
+  readonly title: string;
+  readonly text?: string | undefined;
+  readonly form?: ReactNode;
+  readonly action?: Action | undefined;
+  readonly otherAction?: Action | undefined;
+}
+
+interface Props {
+  readonly item: OpenItem;
+  readonly steps: StepEditing;
+  /** Whether help is shown, which already says what is wrong with a step. */
+  readonly isBrief?: boolean;
+  /** Further buttons. */
+  readonly children?: ReactNode;
+}
+
+/** What is broken or unknown, and the control that settles it. */
+export function ItemPrompt({ item, steps, isBrief, children }: Props): ReactElement {
+  const { context, title, text, form, action, otherAction } = usePrompt(item, steps);
+  const { board } = useWhiteboard();
+  const used = board.diagrams.flatMap((it) => it.steps).flatMap(({ from, to }) => [from, to]);
+  const unused = board.boxes.findLast(
+    ({ name, kind }) => kind !== "client" && !used.includes(name),
+  );
+  return (
+    <>
+      {context && !isBrief && <p>{withCode(context)}</p>}
+      {(form || !isBrief) && <h4>{withCode(title)}</h4>}
+      {text && !isBrief && <p>{withCode(text)}</p>}
+      {unused && item.kind === "failure" && (
+        <p>
+          <b>No step uses {unused.name} yet, so it changes nothing.</b>
+        </p>
+      )}
+      {form}
+      <div className="review-actions">
+        {action && (
+          <Button variant="primary" onClick={action[1]}>
+            {action[0]}
+          </Button>
+        )}
+        {otherAction && <Button onClick={otherAction[1]}>{otherAction[0]}</Button>}
+        {children}
+      </div>
+    </>
+  );
+}
+
+function usePrompt(item: OpenItem, { diagram, marks, edit }: StepEditing): Prompt {
+  const whiteboard = useWhiteboard();
+  const { sheet, board, subject, run } = whiteboard;
+  const dispatch = useDispatch();
+  const show = useShow();
+  const {
+    failure,
+    findings: [finding],
+  } = item;
+  const title = item.ask ?? messageOf(item.says).what;
+  const box = findBox(board, item.place.box);
+  const part = partBehind(whiteboard, item);
+  const line = marks[0]?.line;
+  const editStep: Action | undefined = diagram && [
+    line ? "Change this step" : "Add a step",
+    () => edit(line ?? "new"),
+  ];
+  const apply = (choices: readonly Choice[]): void =>
+    sheet.edit((text) =>
+      withEdits(
+        text,
+        choices.flatMap(({ edits }) => edits),
+      ),
+    );
+
+  switch (item.kind) {
+    case "unreadable":
+      return {
+        title: "kata cannot read this",
+        text: textOf(item.says, "app"),
+        action: ["Show me", () => show(item.line)],
+      };
+    case "draw":
+      return { title: "The board is empty", action: ["Draw", () => dispatch.showStage("draw")] };
+    case "trace": {
+      const { label, task } = subject?.task.requests[item.request] ?? {};
+      const trace: Action = ["Trace it", () => dispatch.traceRequest(item.request)];
+      if (!item.isBegun)
+        return { title: `“${label}” is not traced yet`, text: task, action: trace };
+      return {
+        title: `“${label}” lacks a step`,
+        text: item.lack,
+        action: editStep,
+        otherAction: trace,
+      };
+    }
+    case "proposals": {
+      const [first, second] = item.questions;
+      // Each has a line of its own, so their edits do not collide.
+      const guesses = item.questions.flatMap(({ choices }) => choices[0] ?? []);
+      return {
+        title: first ? messageOf(first).what : title,
+        form: first && <QuestionChoices question={first} />,
+        otherAction: second && [`Accept kata’s ${guesses.length} readings`, () => apply(guesses)],
+      };
+    }
+    case "choose": {
+      const { question, answerBy, confirmation } = item;
+      const context = question.assumes && `${messageOf(question.assumes).what} That breaks.`;
+      const otherAction: Action | undefined = confirmation && [
+        "That’s my design",
+        () => apply([confirmation]),
+      ];
+      if (run && answerBy === "phrase")
+        return {
+          context,
+          title: context ? "What does this step really do?" : title,
+          otherAction,
+          action: ["Say it", () => edit(line ?? item.line)],
+        };
+      if (run && answerBy === "newStep")
+        return {
+          title: failure?.headline ?? "A step is missing",
+          text: failure?.sentence ?? title,
+          action: editStep,
+          otherAction,
+        };
+      const form = (
+        <>
+          <QuestionChoices question={question} />
+          {part && <WrittenPart part={part} isFolded />}
+        </>
+      );
+      return { context, title, form };
+    }
+    case "tick":
+      return {
+        title: subject?.task.questions[item.id]?.ask ?? "",
+        form: <TickedQuestion id={item.id} />,
+      };
+    case "size":
+    case "partitionKey":
+      return {
+        context:
+          item.says.rule === "shard-key-unknown"
+            ? `kata does not know “${box?.shardKey}”.`
+            : undefined,
+        title:
+          item.kind === "size"
+            ? `How large is ${box?.name}?`
+            : `What is the partition key of ${box?.name}?`,
+        form: box && <SizeForm box={box} asks={item.kind} />,
+      };
+    case "write":
+      if (item.part !== "estimates") return { title, form: <WrittenPart part={item.part} /> };
+      return {
+        title: "Correct your estimates",
+        action: ["Open Scope", () => dispatch.showStage("scope")],
+        otherAction: run?.report.emptyParts.includes("estimates")
+          ? ["Skip them", () => sheet.edit(skipEstimates)]
+          : undefined,
+      };
+    default: {
+      const words = { title: failure?.headline ?? title, text: failure?.sentence };
+      if (part) return { ...words, form: <WrittenPart part={part} /> };
+      if (finding?.rule === "wrong-answer" && !finding.params.isAtStep)
+        return { ...words, form: <TickedQuestion id={finding.check.replace("question.", "")} /> };
+      if (box && finding && (isAboutSize(finding) || finding.check === "shardKeys"))
+        return { ...words, form: <SizeForm key={box.name} box={box} /> };
+      return { ...words, action: editStep };
+    }
+  }
+}

@@ -1,0 +1,64 @@
+import { type ReactElement, useState } from "react";
+import type { ChallengeVerdict } from "../../../../graders/designs/index.ts";
+import { withChallengeNote, withoutChallengeNote } from "../../../../graders/worksheets/index.ts";
+import { Button } from "../../../ui/parts/button.tsx";
+import { useWhiteboard } from "../state/whiteboard.ts";
+
+const WORDS = {
+  explain: {
+    label: "How does your design handle this?",
+    effect:
+      "kata keeps your words for a reviewer. Only a change to the design stops a run from breaking.",
+    save: "Save",
+  },
+  dispute: {
+    label: "Is kata still wrong? Say why.",
+    effect: "The challenge is marked as disputed, for a coach or your group to decide.",
+    save: "Dispute",
+  },
+} as const;
+
+interface Props {
+  readonly kind: keyof typeof WORDS;
+  readonly challenge: ChallengeVerdict;
+  readonly draft?: string;
+  readonly onDone: () => void;
+}
+
+/** Writes, changes or withdraws the user's explanation or dispute of a challenge. */
+export function NoteForm({ kind, challenge, draft, onDone }: Props): ReactElement {
+  const { sheet } = useWhiteboard();
+  const saved = kind === "explain" ? challenge.explanation : challenge.dispute;
+  const [typed, setTyped] = useState(saved ?? draft ?? "");
+  // A note is one line of Markdown, in which `<!--` would hide the rest of the sheet.
+  const words = typed.replace(/\s+/g, " ").replaceAll("<!--", "<! --").trim();
+  const write = (note: string): void => {
+    sheet.edit((text) => {
+      const cleared = withoutChallengeNote(text, kind, challenge.id);
+      return note === "" ? cleared : withChallengeNote(cleared, `${kind} ${challenge.id}: ${note}`);
+    });
+    onDone();
+  };
+  const { label, effect, save } = WORDS[kind];
+  return (
+    <div className="review-form">
+      <label>
+        <b>{label}</b>
+        <textarea
+          rows={2}
+          autoFocus={kind === "explain"}
+          value={typed}
+          onChange={({ target }) => setTyped(target.value)}
+        />
+      </label>
+      <small>{effect}</small>
+      <div className="review-actions">
+        <Button disabled={words === ""} onClick={() => write(words)}>
+          {save}
+        </Button>
+        {saved !== undefined && <Button onClick={() => write("")}>Withdraw</Button>}
+        <Button onClick={onDone}>Close</Button>
+      </div>
+    </div>
+  );
+}

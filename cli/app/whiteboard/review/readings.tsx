@@ -1,0 +1,108 @@
+import type { ReactNode } from "react";
+import {
+  type Diagram,
+  inOwnWords,
+  isAnswerLine,
+  ownNamesIn,
+  parseMessage,
+  readSheet,
+  setDataMeaning,
+  statementOf,
+  stepPhrase,
+  withEdits,
+} from "../../../../graders/designs/index.ts";
+import { withCode } from "../findings/findings.tsx";
+import { useWhiteboard } from "../state/whiteboard.ts";
+
+interface Props {
+  /** Leaves out the assumptions about other requests. */
+  readonly diagram?: Diagram | undefined;
+  /** Whether to list the names that kata has matched to none of the task's data. */
+  readonly listsAllNames?: boolean;
+  readonly onEditStep: (line: number) => void;
+  readonly children?: ReactNode;
+}
+
+/** What a verdict rests on: how kata has matched the user's names, what it has assumed, and what the user has answered. */
+export function Readings({ diagram, listsAllNames, onEditStep, children }: Props): ReactNode {
+  const { sheet, board, subject, run } = useWhiteboard();
+  if (subject === undefined) return undefined;
+  const { worksheet } = readSheet(sheet.text);
+  const names = ownNamesIn(subject, worksheet).filter(({ data }) => listsAllNames ?? data);
+  const steps = (diagram ? [diagram] : board.diagrams).flatMap((it) => it.steps);
+  const assumptions = inOwnWords(
+    run?.calculation?.blueprint,
+    run?.report.design?.assumptions ?? [],
+  );
+  const answers = (["dataModel", "api"] as const).flatMap((id) => {
+    const { body = "", line = 0 } = worksheet.slots.get(id) ?? {};
+    return body
+      .split("\n")
+      .flatMap((text, at) => (isAnswerLine(text) ? { text, line: line + at } : []));
+  });
+  return (
+    <ul className="readings">
+      {names.map(({ name, data, choices }) => (
+        <li key={name}>
+          <span>
+            <b>{name}</b> holds
+          </span>
+          <select
+            aria-label={`What ${name} holds`}
+            value={data ?? choices.at(-1)?.data}
+            onChange={({ target }) =>
+              sheet.edit((text) => setDataMeaning(text, name, target.value))
+            }
+          >
+            {choices.map((it) => (
+              <option key={it.data} value={it.data}>
+                {it.label}
+              </option>
+            ))}
+          </select>
+        </li>
+      ))}
+      {assumptions.map((assumption, at) => {
+        const { attribute, value, how } = assumption;
+        const step = steps.find(({ line }) => line === assumption.line);
+        if (step === undefined)
+          return (
+            !diagram && (
+              <li key={at}>
+                <span>{withCode(statementOf(assumption))}</span>
+              </li>
+            )
+          );
+        const words = parseMessage(step.text).parts[0]?.words;
+        return (
+          <li key={at}>
+            <span>
+              {how === "read" ? "Inferred" : "Assumed"}: {step.from} → {step.to}
+              {words && `, ${words}`}
+            </span>
+            <button
+              type="button"
+              data-how={how}
+              title="Change this step"
+              onClick={() => onEditStep(step.line)}
+            >
+              {stepPhrase("", "", { [attribute]: value })}
+            </button>
+          </li>
+        );
+      })}
+      {answers.map(({ text, line }) => (
+        <li key={line}>
+          <span>You answered: {text.replace(/^\W+/, "")}</span>
+          <button
+            type="button"
+            onClick={() => sheet.edit((old) => withEdits(old, [{ line, text: "" }]))}
+          >
+            Take back
+          </button>
+        </li>
+      ))}
+      {children}
+    </ul>
+  );
+}

@@ -1,0 +1,33 @@
+import type { ReactElement } from "react";
+import { inOwnWords, statementOf } from "../../../../graders/designs/index.ts";
+import { FIRST_QUESTIONS, FollowUpList, useFollowUps } from "../defend/follow-up-list.tsx";
+import { withCode } from "../findings/findings.tsx";
+import { useWhiteboard } from "../state/whiteboard.ts";
+import { Readings } from "./readings.tsx";
+
+/** What the result rests on, and what an interviewer would attack next. */
+export function ResultTray({ onEditStep }: { onEditStep: (line: number) => void }): ReactElement {
+  const { run } = useWhiteboard();
+  const questions = useFollowUps();
+  const unchecked = inOwnWords(run?.calculation?.blueprint, run?.report.design?.notChecked ?? []);
+  return (
+    <div className="result-tray">
+      <section tabIndex={0}>
+        <h2>This result rests on</h2>
+        <Readings onEditStep={onEditStep}>
+          {[...new Set(unchecked.map(statementOf))].map((text) => (
+            <li key={text}>
+              <span>{withCode(text)}</span>
+              <small>not checked</small>
+            </li>
+          ))}
+          <li>Your steps as written, and kata’s capacity figures.</li>
+        </Readings>
+      </section>
+      <section>
+        <h2>An interviewer would attack next</h2>
+        <FollowUpList questions={questions.slice(0, FIRST_QUESTIONS)} />
+      </section>
+    </div>
+  );
+}

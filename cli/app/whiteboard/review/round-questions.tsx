@@ -1,0 +1,75 @@
+import { type ReactElement, useState } from "react";
+import {
+  calculateSheet,
+  type OpenItem,
+  questionItem,
+  readSheet,
+  tickItem,
+} from "../../../../graders/designs/index.ts";
+import { Button } from "../../../ui/parts/button.tsx";
+import { takeFocus } from "../../controls/take-focus.ts";
+import { plainArrows } from "../board/arrow-look.ts";
+import { plainBox } from "../board/box-look.ts";
+import { EditableCanvas } from "../draw/editable-canvas.tsx";
+import { ColumnFrame, PALETTE_PX } from "../frame/column-frame.tsx";
+import { useDisclosedParts } from "../interview/use-disclosed-parts.ts";
+import { useWhiteboard } from "../state/whiteboard.ts";
+import { TickedQuestion } from "./choice-list.tsx";
+import { ItemPrompt } from "./item-prompt.tsx";
+import { RequestSteps } from "./request-steps.tsx";
+import { useStepEditing } from "./use-step-editing.ts";
+
+/** Review during a mock interview: what kata must know to grade the design later. It shows no result. */
+export function RoundQuestions(): ReactElement {
+  const whiteboard = useWhiteboard();
+  const { open, answered } = useQuestions();
+  const [skips, setSkips] = useState(0);
+  const item = open[skips % open.length];
+  const steps = useStepEditing({ item });
+  const column = (
+    <div className="challenge-card">
+      <h3 key={item?.key} ref={takeFocus} tabIndex={-1}>
+        {item ? `Open questions: ${open.length}` : "Nothing else to answer for now."}
+      </h3>
+      <RequestSteps steps={steps} />
+      {item && (
+        <ItemPrompt key={`prompt ${item.key}`} item={item} steps={steps}>
+          {open.length > 1 && <Button onClick={() => setSkips(skips + 1)}>Later</Button>}
+        </ItemPrompt>
+      )}
+      {answered.map((id) => (
+        <details key={id}>
+          <summary>Change your answer: {whiteboard.subject?.task.questions[id]?.ask}</summary>
+          <TickedQuestion id={id} />
+        </details>
+      ))}
+    </div>
+  );
+  const boxes = whiteboard.board.boxes.map((box) => plainBox(whiteboard, box));
+  return (
+    <ColumnFrame label="Questions" column={column}>
+      <EditableCanvas
+        boxes={boxes}
+        arrows={plainArrows(whiteboard)}
+        bottomPx={PALETTE_PX}
+        isCompact
+      />
+    </ColumnFrame>
+  );
+}
+
+/** Of the task's own questions, only those count that the interviewer has asked. */
+function useQuestions(): { open: OpenItem[]; answered: string[] } {
+  const { subject, sheet, questions } = useWhiteboard();
+  const parts = useDisclosedParts();
+  if (subject === undefined) return { open: [], answered: [] };
+  const { blueprint } = calculateSheet(subject, readSheet(sheet.text).worksheet);
+  const open = questions.map((question) => questionItem(blueprint, question));
+  const answered: string[] = [];
+  for (const id of Object.keys(subject.task.questions)) {
+    if (!parts.some(({ heading }) => heading.startsWith(`${id}:`))) continue;
+    if (blueprint.design.answers.get(id)?.letters.length === 1) answered.push(id);
+    else open.push(tickItem(id));
+  }
+  return { open, answered };
+}

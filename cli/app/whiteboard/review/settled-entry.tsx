@@ -1,0 +1,76 @@
+import type { ReactElement } from "react";
+import {
+  type AgendaEntry,
+  inOwnWords,
+  REQUESTS_ENTRY,
+  statementOf,
+} from "../../../../graders/designs/index.ts";
+import { Button } from "../../../ui/parts/button.tsx";
+import { withCode } from "../findings/findings.tsx";
+import { useDispatch } from "../state/use-ui.ts";
+import { useWhiteboard } from "../state/whiteboard.ts";
+import { useGuide } from "./use-guide.ts";
+import { WrittenPart } from "./written-part.tsx";
+
+interface Props {
+  readonly entry: AgendaEntry;
+  readonly technique: { readonly name: string; readonly tradeOff: string } | undefined;
+  readonly onExplain: () => void;
+}
+
+/** An entry with nothing to fix: what there is to learn from its pass, or why kata has not run it. */
+export function SettledEntry({ entry, technique, onExplain }: Props): ReactElement {
+  const { id, state, challenge } = entry;
+  const { run } = useWhiteboard();
+  const dispatch = useDispatch();
+  const guide = useGuide(id);
+  if (id === REQUESTS_ENTRY)
+    return (
+      <p>
+        {state === "passed"
+          ? "Every request has the steps that it needs."
+          : "An open challenge still keeps a request from working."}
+      </p>
+    );
+  if (challenge === undefined || guide === undefined)
+    return (
+      <>
+        <WrittenPart part="api" isFolded />
+        <WrittenPart part="dataModel" isFolded />
+      </>
+    );
+  if (state === "passed")
+    return (
+      <>
+        <h4 className="technique">
+          {technique?.name ?? `The usual way: ${guide.techniques.join(", ")}`}
+        </h4>
+        {technique === undefined && <p>{withCode(guide.explanation)}</p>}
+        <p>
+          <b>Trade-off.</b> {withCode(technique?.tradeOff ?? guide.tradeOff)}
+        </p>
+        <blockquote>
+          <small>An interviewer would ask</small> “{withCode(guide.followUp.ask)}”
+        </blockquote>
+      </>
+    );
+
+  const blueprint = run?.calculation?.blueprint;
+  const reasons = new Set(inOwnWords(blueprint, challenge.reasons).map(statementOf));
+  const leftOut = guide.requests.find((request) => blueprint?.sketched.includes(request));
+  const isUnverified = state === "on-your-word" && leftOut === undefined;
+  return (
+    <>
+      {isUnverified && <h4>Nothing broke, but kata cannot verify this</h4>}
+      {[...reasons].map((reason) => (
+        <p key={reason}>{withCode(reason)}</p>
+      ))}
+      {reasons.size === 0 && <p>This depends on another open problem. Fix that first.</p>}
+      {challenge.explanation && <blockquote>“{challenge.explanation}”</blockquote>}
+      <div className="review-actions">
+        {leftOut && <Button onClick={() => dispatch.traceRequest(leftOut)}>Trace it</Button>}
+        {(leftOut || isUnverified) && <Button onClick={onExplain}>Explain it in words</Button>}
+      </div>
+    </>
+  );
+}

@@ -1,0 +1,11 @@
+import type { Challenge } from "../../../../graders/designs/index.ts";
+import { challengeGuides } from "../../../../graders/worksheets/index.ts";
+import { usePage } from "../state/page.ts";
+import { useWhiteboard } from "../state/whiteboard.ts";
+
+/** A challenge's explanation, techniques and follow-up. Undefined for an entry that is no challenge. */
+export function useGuide(id: string): Challenge | undefined {
+  const { system } = usePage();
+  const { run } = useWhiteboard();
+  return run && challengeGuides(system, run.report).find((it) => it.id === id);
+}

@@ -1,0 +1,21 @@
+import { useState } from "react";
+import type { OpenItem } from "../../../../graders/designs/index.ts";
+import { useWhiteboard } from "../state/whiteboard.ts";
+
+/** What the last change to the design did for a challenge that is still open, whose card may otherwise look the same. */
+export function useRerunNotice(items: readonly OpenItem[]): string {
+  const { board } = useWhiteboard();
+  const design = JSON.stringify([
+    board.table.map(({ row }) => row),
+    board.diagrams.map(({ steps }) => steps.map(({ from, to, text }) => [from, to, text])),
+  ]);
+  const problems = items.map(({ says, failure }) => failure?.key ?? says.rule);
+  const [last, setLast] = useState({ design, problems, notice: "" });
+  const isSame = problems.join() === last.problems.join();
+  if (design !== last.design || !isSame) {
+    let notice = isSame ? "your change did not fix this" : "ran again, with a new result";
+    if (problems.length < last.problems.length) notice = `progress: ${problems.length} to go`;
+    setLast({ design, problems, notice });
+  }
+  return items.length === 0 ? "" : last.notice;
+}

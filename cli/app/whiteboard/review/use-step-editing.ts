@@ -1,0 +1,85 @@
+import { useState } from "react";
+import {
+  type Challenge,
+  type Diagram,
+  diagramAt,
+  loadSources,
+  type OpenItem,
+} from "../../../../graders/designs/index.ts";
+import { useWhiteboard, type Whiteboard } from "../state/whiteboard.ts";
+import type { StepMark } from "../steps/step-lines.tsx";
+
+/** The request that a card shows, and the step that the user is editing. */
+export interface StepEditing {
+  readonly diagram: Diagram | undefined;
+  readonly marks: readonly StepMark[];
+  readonly editing: number | "new" | undefined;
+  readonly edit: (line: number | "new" | undefined) => void;
+  readonly showDiagram: (id: string) => void;
+}
+
+interface Focus {
+  readonly item: OpenItem | undefined;
+  readonly guide?: Challenge | undefined;
+  /** The step that passes the challenge. */
+  readonly goodLine?: number | undefined;
+  readonly editedLine?: number | undefined;
+}
+
+const ASSUMED: Readonly<Record<string, string>> = {
+  guard: "assumed: plain write",
+  key: "assumed: no key",
+  ttl: "assumed: no TTL",
+  timeout: "assumed: no timeout",
+  fail: "assumed: no fallback",
+};
+
+/** Shows the request that an item is about, until the user picks another. */
+export function useStepEditing({ item, guide, goodLine, editedLine }: Focus): StepEditing {
+  const whiteboard = useWhiteboard();
+  const { board } = whiteboard;
+  const own = item ? requestOf(whiteboard, item) : diagramAt(board, goodLine ?? 0)?.id;
+  const [editing, setEditing] = useState<StepEditing["editing"]>(editedLine);
+  const [picked, setPicked] = useState({ own, id: diagramAt(board, editedLine ?? 0)?.id });
+  const fallback =
+    item?.failure && item.findings[0]?.part === undefined ? guide?.requests[0] : undefined;
+  const id = (picked.own === own ? picked.id : undefined) ?? own ?? fallback;
+  const diagram = board.diagrams.find((it) => it.id === id);
+  const marks: StepMark[] = item ? marksOf(item) : [{ line: goodLine ?? 0, tone: "good" }];
+  return {
+    diagram,
+    marks: marks.filter((mark) => diagram?.steps.some(({ line }) => line === mark.line)),
+    editing: diagram && editing,
+    edit(line) {
+      if (typeof line === "number") setPicked({ own, id: diagramAt(board, line)?.id });
+      setEditing(line);
+    },
+    showDiagram(next) {
+      setPicked({ own, id: next });
+      setEditing(undefined);
+    },
+  };
+}
+
+/** For an overloaded box, this is the request that loads it most. */
+function requestOf({ board, run }: Whiteboard, item: OpenItem): string | undefined {
+  if (item.kind === "trace") return item.request;
+  const own = item.findings[0]?.lacksStep?.request ?? diagramAt(board, item.line ?? 0)?.id;
+  if (own !== undefined || item.kind !== "failure" || run?.calculation === undefined) return own;
+  const box = run.calculation.blueprint.design.boxes.find(({ name }) => name === item.place.box);
+  const [source] = box ? loadSources(run.calculation, box) : [];
+  return item.failure?.request || diagramAt(board, source?.route.hops[0]?.line ?? 0)?.id;
+}
+
+function marksOf(item: OpenItem): StepMark[] {
+  if (item.kind !== "choose")
+    return [{ line: item.line ?? 0, tone: item.kind === "failure" ? "bad" : "warn" }];
+  if (item.answerBy === "newStep") return [];
+  const { lines, assumes } = item.question;
+  return lines.map((line) => ({
+    line,
+    part: item.findings.find((it) => it.line === line)?.asks?.part ?? 0,
+    tone: "warn",
+    ...(assumes && { tag: ASSUMED[assumes.attribute] ?? "assumed" }),
+  }));
+}

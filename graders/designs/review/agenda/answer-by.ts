@@ -1,0 +1,32 @@
+import type { Choice } from "../../design/choice.ts";
+import type { OpenQuestion } from "../../design/open-question.ts";
+import { PHRASES } from "../../sheet/phrases/phrase-table.ts";
+import type { DesignTask } from "../../task/design-parts.ts";
+import { attributeOf, STAND_IN, STEP_PICK } from "../../task/further-attributes.ts";
+
+/**
+ * How the user answers a question: with a `phrase` at its step, with a `newStep`, by picking a `setting`,
+ * or by picking the right `reading` of their own names.
+ */
+export type AnswerBy = "phrase" | "newStep" | "setting" | "reading";
+
+const SETTINGS = new Set(["ask-policy", "ask-partition-keys", "ask-what-spreads"]);
+
+export function answerBy(task: DesignTask, { rule, choices }: OpenQuestion): AnswerBy {
+  if (SETTINGS.has(rule)) return "setting";
+  const [name = "", value] = choices[0]?.answer.split("=") ?? [];
+  if (value === undefined || name === "column" || name === "param") return "reading";
+  const attribute = attributeOf(task, name);
+  if (attribute === STEP_PICK || attribute === STAND_IN) return "newStep";
+  const hasPhrase = PHRASES.some(({ pairs }) => pairs.some(([stated]) => stated === name));
+  return hasPhrase ? "phrase" : "setting";
+}
+
+/** The answer that says "That's my design" to what kata has assumed. */
+export function confirmationOf(task: DesignTask, question: OpenQuestion): Choice | undefined {
+  const { assumes, choices } = question;
+  if (assumes !== undefined)
+    return choices.find(({ answer }) => answer === `${assumes.attribute}=${assumes.value}`);
+  const isStepMissing = answerBy(task, question) === "newStep";
+  return isStepMissing ? choices.find(({ answer }) => answer.endsWith("=none")) : undefined;
+}
