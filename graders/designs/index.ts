@@ -107,10 +107,12 @@ export {
   setBoxCell,
 } from "./sheet/edit/edit-boxes.ts";
 export { addArrow, removeArrow, reverseArrow } from "./sheet/edit/edit-arrows.ts";
+export { arrowLabelIn, labelArrow } from "./sheet/edit/edit-arrows.ts";
 export { removeRow, renameRow } from "./sheet/edit/edit-rows.ts";
 export { findTable, type PlacedTable, tablesIn, writeTable } from "./sheet/edit/edit-tables.ts";
 export { insertBox, splitsArrow } from "./sheet/edit/insert-box.ts";
-export { dropAbandonedArrows, keepDrawing } from "./sheet/edit/keep-drawing.ts";
+export { dropAbandonedArrows } from "./sheet/edit/abandoned-arrows.ts";
+export { keepDrawing } from "./sheet/edit/keep-drawing.ts";
 export { countRepair, skipEstimates } from "./sheet/edit/edit-front-matter.ts";
 export {
   blocksOf,
@@ -130,12 +132,8 @@ export {
   removeJob,
   setDiagramText,
 } from "./sheet/edit/edit-steps.ts";
-export {
-  type Point,
-  type Positions,
-  readPositions,
-  writePositions,
-} from "./sheet/edit/positions.ts";
+export type { Point, Positions } from "./sheet/edit/positions.ts";
+export { isArranged, readPositions, writePositions } from "./sheet/edit/positions.ts";
 export {
   type Board,
   type Diagram,

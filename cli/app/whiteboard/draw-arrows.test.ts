@@ -5,7 +5,7 @@ import { drawingFaults } from "./fixtures/board-geometry.ts";
 import { overlaps, segmentsOf } from "./layout/area.ts";
 import { BOX, boxAt } from "./layout/box-size.ts";
 import { roomFor } from "./layout/room.ts";
-import { type Scene, drawArrows } from "./arrows/draw-arrows.ts";
+import { type Scene, drawArrows } from "./layout/arrows/draw-arrows.ts";
 
 /** Boxes are named by digits, and "02" is an arrow from the first to the third. */
 function sceneWith(

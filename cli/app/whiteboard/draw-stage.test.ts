@@ -1,7 +1,7 @@
 // @vitest-environment happy-dom
 import { fireEvent, screen } from "@testing-library/react";
 import { expect, test } from "vitest";
-import { plainArrowsOf, readBoard } from "../../../graders/designs/index.ts";
+import { plainArrowsOf, readBoard, reverseArrow, TYPED } from "../../../graders/designs/index.ts";
 import { box, button, click, fill, press, renderBoard } from "./fixtures/render-board.tsx";
 
 function openDraw(): () => string {
@@ -85,7 +85,7 @@ test("our design's rows open the tables that the grade reads", () => {
   expect(screen.getByRole("dialog").textContent).toContain("followeeID");
 });
 
-test("a slash adds a box and goes on, and the Arrow tool ends with its arrow", () => {
+test("a slash adds a box and goes on, and the Arrow tool stays until Escape", () => {
   const saved = openDraw();
   press("/");
   for (const name of ["API", "Stripe", "Kafka"]) {
@@ -94,7 +94,9 @@ test("a slash adds a box and goes on, and the Arrow tool ends with its arrow", (
   }
   expect(arrowsIn(saved())).toEqual(["Client>API", "API>Stripe", "API>Kafka"]);
   press("Escape");
-  click("Arrow", box("Kafka"), box("API"));
+  click("Arrow", box("Kafka"), box("API"), box("Stripe"), box("Kafka"));
+  expect(arrowsIn(saved()).slice(3)).toEqual(["Kafka>API", "Stripe>Kafka"]);
+  press("Escape");
   expect(button("Select").getAttribute("aria-pressed")).toBe("true");
 });
 
@@ -107,4 +109,51 @@ test("Ctrl+Enter ends a table of several lines, and opens the next row without a
   fill("Columns and keys", "links(\n  code pk\n)");
   press("Enter", { ctrlKey: true });
   expect(screen.getByRole("dialog").getAttribute("aria-label")).toBe("Table for clicks");
+});
+
+test("typing labels an arrow, and the label survives a rename, an insertion and a reversal", () => {
+  const saved = openDraw();
+  const labels = () => readBoard(saved()).sketch.labels;
+  quickAdd("API");
+  press("a");
+  click(box("API"), box("Client"));
+  press("D");
+  expect(screen.getByLabelText<HTMLInputElement>("Label").value).toBe("D");
+  fill("Label", "DNS -> @edge");
+  press("Enter");
+  click("Select", box("API"), "Rename");
+  fill("Name", "Web");
+  press("Enter");
+  click("Details", "Arrow from Web to Client");
+  quickAdd("Gateway");
+  expect(labels()).toEqual([{ from: "Web", to: "Gateway", text: "DNS -> @edge" }]);
+  const reversed = reverseArrow(saved(), labels()[0]!, TYPED);
+  expect(readBoard(reversed).sketch.labels).toMatchObject([{ from: "Gateway", to: "Web" }]);
+  click("Delete this box and its steps");
+  expect(labels()).toEqual([]);
+  click("Undo");
+  expect(labels()).toHaveLength(1);
+});
+
+test("no letter is lost after a click on the canvas", () => {
+  openDraw();
+  const clickCanvas = (): void => {
+    click(document.querySelector<HTMLElement>(".canvas")!);
+    fireEvent.click(document.querySelector(".react-flow__pane")!);
+  };
+  click("Note");
+  clickCanvas();
+  expect(document.activeElement).toBe(screen.getByLabelText("Note"));
+  click("Service");
+  clickCanvas();
+  press("A", { shiftKey: true });
+  expect(screen.getByLabelText<HTMLInputElement>(/^Add a box/).value).toBe("A");
+});
+
+test("an API operation without a request has a field", () => {
+  const saved = openDraw();
+  quickAdd("API");
+  click("Trace requests", /^Add a request/);
+  fill("API of “See a link's clicks”", "GET /links/{code}/clicks -> 200 {count}");
+  expect(saved()).toContain("GET /links/{code}/clicks");
 });

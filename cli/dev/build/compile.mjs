@@ -4,9 +4,9 @@ import { mkdirSync, rmSync, writeFileSync } from "node:fs";
 /** @import { Step } from "./step.mjs" */
 
 const TYPESCRIPT = /(?<!\.d)\.tsx?$/;
-/** Samples for tests, the code of pages, and the entry points that a bundle replaces. */
+/** Samples for tests, the code of pages that no benchmark runs, and the entry points that a bundle replaces. */
 const NOT_COMPILED =
-  /^graders\/fixtures\/(?!released-(?:stubs|grades)\.ts|default-subject\.ts|sample-diagnostics\.ts|message-samples\/|single-requests\/)|^cli\/app\/(pages|whiteboard)\/|\/(run-command-line|bench-worker|spec-worker|spec-main|spec-runner|real\/clients)\.ts$/;
+  /^graders\/fixtures\/(?!released-(?:stubs|grades)\.ts|default-subject\.ts|sample-diagnostics\.ts|message-samples\/|single-requests\/)|^cli\/app\/(pages|whiteboard)\/(?!(?:layout|draw)\/[\w/-]+\.ts$|fixtures\/redraw)|\/(run-command-line|bench-worker|spec-worker|spec-main|spec-runner|real\/clients)\.ts$/;
 
 /**
  * Build step: turns each changed source file into JavaScript, without reading any other file.

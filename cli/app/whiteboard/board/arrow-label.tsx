@@ -1,5 +1,5 @@
 import type { ReactElement } from "react";
-import type { PlacedLabel } from "../arrows/place-label.ts";
+import type { PlacedLabel } from "../layout/arrows/place-label.ts";
 import type { StepLabel } from "./step-labels.ts";
 
 interface Props {

@@ -1,3 +1,4 @@
+import { arrowLabelIn } from "../../../../graders/designs/index.ts";
 import { arrowsOf } from "../layout/board-links.ts";
 import { type Link, isSameLink } from "../layout/link.ts";
 import type { Whiteboard } from "../state/whiteboard.ts";
@@ -14,13 +15,20 @@ export interface ArrowLook extends Link {
   /** Whether the call is asynchronous, which is drawn dashed. */
   readonly isHandOff: boolean;
   readonly isSelected?: boolean | undefined;
+  /** The label that the user gave the arrow. */
+  readonly caption?: string | undefined;
   /** Use `badgeOf` to create a label without text. */
   readonly labels: readonly StepLabel[];
 }
 
-/** The arrows that the user drew or that steps imply, without labels or highlights. */
+/** The arrows that the user drew or that steps imply, without step labels or highlights. */
 export function plainArrows({ board }: Pick<Whiteboard, "board">): ArrowLook[] {
-  return arrowsOf(board).map((arrow) => ({ ...arrow, state: "plain", labels: [] }));
+  return arrowsOf(board).map((arrow) => ({
+    ...arrow,
+    state: "plain",
+    caption: arrowLabelIn(board.sketch, arrow),
+    labels: [],
+  }));
 }
 
 /** The arrows with step labels. The selected request is highlighted, and steps that fail the design are red. */

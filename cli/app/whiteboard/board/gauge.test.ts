@@ -31,3 +31,10 @@ test("while a key is too hot, its store says so in place of another figure", () 
   const box = { name: "DB", isDown: false, use: 1.76, keyOverload: {} as never };
   expect(gaugeAt(box, verdict, faults, { hotRequest: "feed" })?.text).toBe("hot key");
 });
+
+test("a read of all shards is not mistaken for a hot shard", () => {
+  expect(shown(0.5, 0, { rule: "read-of-all-shards", check: "shardKeys" })).toBe(
+    "over: scatter-gather",
+  );
+  expect(shown(0.5, 0, { rule: "hot-shard", check: "shardKeys" })).toBe("over: uneven shards");
+});

@@ -18,7 +18,9 @@ export type Gauge = {
   readonly isLoad?: boolean;
 };
 
+/** By rule, or else by check. */
 const KEY_FAULTS: Readonly<Record<string, string>> = {
+  "read-of-all-shards": "scatter-gather",
   hotKey: "hot key",
   shardKeys: "uneven shards",
 };
@@ -46,9 +48,9 @@ export function gaugeAt(
     const isKeyHot = scenario.hotRequest !== undefined && keyOverload !== undefined;
     return isKeyHot ? { share, level: "over", text: "hot key" } : { ...plain, level: "over" };
   }
-  // Name a hot key or uneven shards, because the average load hides a single overloaded shard.
-  const [keyFault] = faults.flatMap(({ check, isGate, isQuestion }) =>
-    isGate && isQuestion !== true ? (KEY_FAULTS[check] ?? []) : [],
+  // Name a fault of the partition key, which the average load hides.
+  const [keyFault] = faults.flatMap(({ rule, check, isGate, isQuestion }) =>
+    isGate && isQuestion !== true ? (KEY_FAULTS[rule] ?? KEY_FAULTS[check] ?? []) : [],
   );
   if (keyFault !== undefined || keyOverload !== undefined)
     return { share, level: keyFault ? "over" : "strained", text: keyFault ?? "hot key" };

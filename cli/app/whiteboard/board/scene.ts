@@ -1,5 +1,5 @@
 import type { Positions } from "../../../../graders/designs/index.ts";
-import type { Scene } from "../arrows/draw-arrows.ts";
+import type { Scene } from "../layout/arrows/draw-arrows.ts";
 import type { Area } from "../layout/area.ts";
 import { boxAt } from "../layout/box-size.ts";
 import { roomFor } from "../layout/room.ts";
@@ -27,6 +27,7 @@ export function sceneOf(
     arrows: arrows.map((arrow) => ({
       from: arrow.from,
       to: arrow.to,
+      caption: arrow.caption,
       // Normalize the digits, so that a new latency of the same width causes no rerouting.
       lines: arrow.labels.map(({ badge, text, time }) => ({
         badge,

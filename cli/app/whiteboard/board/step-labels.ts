@@ -4,7 +4,7 @@ import {
   type OpenQuestion,
   type Step,
 } from "../../../../graders/designs/index.ts";
-import type { LabelLine } from "../arrows/label-forms.ts";
+import type { LabelLine } from "../layout/arrows/label-forms.ts";
 import type { Whiteboard } from "../state/whiteboard.ts";
 import { typedParts } from "../text/typed-parts.ts";
 import { gistOf } from "../text/edit-message.ts";

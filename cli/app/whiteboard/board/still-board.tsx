@@ -1,5 +1,5 @@
 import { type ReactElement, type ReactNode, useMemo } from "react";
-import { type Scene, drawArrows } from "../arrows/draw-arrows.ts";
+import { type Scene, drawArrows } from "../layout/arrows/draw-arrows.ts";
 import { linkKey } from "../layout/link.ts";
 import { useUnchanged } from "../state/use-unchanged.ts";
 import { ArrowLabel } from "./arrow-label.tsx";
@@ -36,8 +36,8 @@ export function StillBoard(props: Props): ReactElement {
       style={{ transform: `scale(${zoom}) translate(${-x}px, ${-y}px)` }}
     >
       <svg aria-hidden="true">
-        {drawn.map(({ key, look, points }) => (
-          <ArrowLine key={key} look={look} points={points} />
+        {drawn.map(({ key, look, points, caption }) => (
+          <ArrowLine key={key} look={look} points={points} caption={caption} />
         ))}
       </svg>
       {children}

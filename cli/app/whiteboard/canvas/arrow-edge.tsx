@@ -1,23 +1,23 @@
 import { type Edge, EdgeLabelRenderer, type EdgeProps } from "@xyflow/react";
 import type { ReactNode } from "react";
-import type { DrawnArrow } from "../arrows/draw-arrows.ts";
+import type { DrawnArrow } from "../layout/arrows/draw-arrows.ts";
 import { useDispatch } from "../state/use-ui.ts";
 import { ArrowLabel } from "../board/arrow-label.tsx";
 import { ArrowLine } from "../board/arrow-line.tsx";
 import type { ArrowLook } from "../board/arrow-look.ts";
 
 export type ArrowEdgeType = Edge<
-  Pick<DrawnArrow, "points" | "label"> & { readonly look: ArrowLook },
+  Pick<DrawnArrow, "points" | "label" | "caption"> & { readonly look: ArrowLook },
   "arrow"
 >;
 
 export function ArrowEdge({ data }: EdgeProps<ArrowEdgeType>): ReactNode {
   const dispatch = useDispatch();
   if (data === undefined) return undefined;
-  const { look, points, label } = data;
+  const { look, points, label, caption } = data;
   return (
     <>
-      <ArrowLine look={look} points={points} />
+      <ArrowLine look={look} points={points} caption={caption} />
       <polyline className="arrow-target" points={points.map(({ x, y }) => `${x},${y}`).join(" ")} />
       {label && (
         <EdgeLabelRenderer>

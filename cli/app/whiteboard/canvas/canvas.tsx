@@ -40,10 +40,10 @@ export interface CanvasProps {
   readonly onBoxClick?: (box: string) => void;
   /** Gets undefined when the pointer leaves the box. */
   readonly onBoxHover?: (box: string | undefined) => void;
-  readonly onArrowClick?: (arrow: Link) => void;
+  readonly onArrowClick?: (arrow: Link, isDouble: boolean) => void;
   /** Handlers for drawing gestures. If omitted, drawing is disabled. */
   readonly gestures?: Gestures;
-  readonly onPaneClick?: () => void;
+  readonly onPaneClick?: (at: Point) => void;
   /** The boxes to zoom in on. Without it, all are in view. */
   readonly focus?: readonly string[] | undefined;
   /** How much of the canvas a tray covers. */
@@ -89,7 +89,12 @@ export function Canvas(props: CanvasProps): ReactElement {
   // Do not reroute while an unconnected box is dragged, so that the user can drop it on an arrow.
   const isUnconnected = dragged !== undefined && gestures?.isUnconnected(dragged[0]) === true;
   const { edges, drawing } = useEdges(scene, arrows, isUnconnected ? undefined : dragged);
-  const { arrowUnder, onConnectEnd, frameProps } = useGestures(gestures, scene, arrows, drawing);
+  const { pointOf, arrowUnder, onConnectEnd, frameProps } = useGestures(
+    gestures,
+    scene,
+    arrows,
+    drawing,
+  );
   const geometry = useMemo(() => ({ boxes: scene.boxes, drawing }), [scene, drawing]);
 
   const onNodeClick = useStableCallback(({ target }: MouseEvent, node: AnyNode) => {
@@ -117,10 +122,11 @@ export function Canvas(props: CanvasProps): ReactElement {
     if (arrow === undefined) sheet.edit((text) => dropBox(text, data.name, position));
     else gestures?.onInsert(data.name, arrow);
   });
-  const onEdgeClick = useStableCallback((_: unknown, { data }: ArrowEdgeType) => {
-    if (data !== undefined) props.onArrowClick?.({ from: data.look.from, to: data.look.to });
+  const onEdgeClick = useStableCallback(({ detail }: MouseEvent, { data }: ArrowEdgeType) => {
+    if (data !== undefined)
+      props.onArrowClick?.({ from: data.look.from, to: data.look.to }, detail > 1);
   });
-  const onPaneClick = useStableCallback(() => props.onPaneClick?.());
+  const onPaneClick = useStableCallback((event: MouseEvent) => props.onPaneClick?.(pointOf(event)));
 
   return (
     <div ref={frame} className="canvas" tabIndex={-1} {...frameProps}>

@@ -1,7 +1,7 @@
 import { useViewport } from "@xyflow/react";
 import { createContext, use } from "react";
 import type { Point } from "../../../../graders/designs/index.ts";
-import type { Drawing, Scene } from "../arrows/draw-arrows.ts";
+import type { Drawing, Scene } from "../layout/arrows/draw-arrows.ts";
 import { type Area, segmentsOf } from "../layout/area.ts";
 import { type Link, linkKey } from "../layout/link.ts";
 

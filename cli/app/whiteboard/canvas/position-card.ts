@@ -1,5 +1,5 @@
 import type { Point } from "../../../../graders/designs/index.ts";
-import { type Area, grown, type Size } from "../layout/area.ts";
+import { type Area, covered, grown, type Size } from "../layout/area.ts";
 
 export type Side = "below" | "above" | "right" | "left";
 
@@ -118,14 +118,4 @@ function nearestIn({ x, y, width, height }: Area, point: Point): Point {
 /** If the limits contradict each other, the lower one wins. */
 function clamp(value: number, lowest: number, highest: number): number {
   return Math.max(lowest, Math.min(highest, value));
-}
-
-function covered(area: Area, others: readonly Area[]): number {
-  let total = 0;
-  for (const { x, y, width, height } of others) {
-    const across = Math.min(area.x + area.width, x + width) - Math.max(area.x, x);
-    const down = Math.min(area.y + area.height, y + height) - Math.max(area.y, y);
-    total += Math.max(0, across) * Math.max(0, down);
-  }
-  return total;
 }

@@ -1,6 +1,6 @@
 import { useMemo } from "react";
 import type { Point } from "../../../../graders/designs/index.ts";
-import { type Drawing, type Scene, drawArrows } from "../arrows/draw-arrows.ts";
+import { type Drawing, type Scene, drawArrows } from "../layout/arrows/draw-arrows.ts";
 import { linkKey } from "../layout/link.ts";
 import { roomFor } from "../layout/room.ts";
 import type { ArrowEdgeType } from "./arrow-edge.tsx";
@@ -29,7 +29,7 @@ export function useEdges(
       type: "arrow",
       source: nodeId(look.from),
       target: nodeId(look.to),
-      ariaLabel: `${look.from} calls ${look.to}`,
+      ariaLabel: `${look.from} calls ${look.to}${look.caption ? `: ${look.caption}` : ""}`,
       data: { look, ...drawn },
     };
   });

@@ -1,7 +1,8 @@
 import { type ReactFlowProps, useReactFlow, type Viewport } from "@xyflow/react";
 import { type RefObject, use, useEffect, useEffectEvent, useRef } from "react";
+import { isArranged } from "../../../../graders/designs/index.ts";
 import { useStableCallback } from "../../controls/use-stable-callback.ts";
-import type { Scene } from "../arrows/draw-arrows.ts";
+import type { Scene } from "../layout/arrows/draw-arrows.ts";
 import { contains } from "../layout/area.ts";
 import { startingArea } from "../layout/free-place.ts";
 import { MARGIN, roomFor, viewOf } from "../layout/room.ts";
@@ -103,8 +104,10 @@ export function useFit(
   const focusKey = focus?.join("\n");
   useEffect(() => resume(true), [focusKey, bottomPx]);
   useOnChange(ui.fitRequests, () => fit(true));
-  const sizes = boxes.map(({ width, height }) => [width, height]);
-  useOnChange([sizes, arrows.length, isTidy].join(), onBoxes);
+  // Do not follow a box that the user moves.
+  const isByHand = isArranged(sheet.text);
+  const shapes = boxes.map(({ x, y, width, height }) => [width, height, isByHand || [x, y]]);
+  useOnChange([shapes, arrows.length, isTidy].join(), onBoxes);
   useEffect(() => {
     former.current = boxes;
   });

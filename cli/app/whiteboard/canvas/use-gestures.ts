@@ -2,7 +2,7 @@ import { type OnConnectEnd, useReactFlow } from "@xyflow/react";
 import type { DOMAttributes, MouseEvent } from "react";
 import type { Point } from "../../../../graders/designs/index.ts";
 import { useStableCallback } from "../../controls/use-stable-callback.ts";
-import type { Drawing, Scene } from "../arrows/draw-arrows.ts";
+import type { Drawing, Scene } from "../layout/arrows/draw-arrows.ts";
 import { contains, grown } from "../layout/area.ts";
 import type { Link } from "../layout/link.ts";
 import { arrowNear } from "./place.ts";
@@ -29,6 +29,7 @@ export interface Gestures {
 }
 
 interface Handlers {
+  readonly pointOf: (event: MouseEvent) => Point;
   /** The arrow into which an unconnected box would be inserted if it were dropped at this position. */
   readonly arrowUnder: (box: string, corner: Point) => Link | undefined;
   readonly onConnectEnd: OnConnectEnd;
@@ -85,5 +86,5 @@ export function useGestures(
       gestures.onDrop(data, pointOf(event), arrowAt(pointOf(event)));
     },
   };
-  return { arrowUnder, onConnectEnd, frameProps: frameProps ?? {} };
+  return { pointOf, arrowUnder, onConnectEnd, frameProps: frameProps ?? {} };
 }

@@ -12,6 +12,7 @@ import { OpenCard } from "./open-card.tsx";
 import { CompactPalette, Palette, paletteName, type Tool } from "./palette.tsx";
 import { withInserted } from "./place-box.ts";
 import { tableOf } from "./row-table.ts";
+import { untangled } from "./untangle.ts";
 import { useDrawKeys } from "./use-draw-keys.ts";
 import { type Drawing, useDrawing } from "./use-drawing.ts";
 
@@ -24,39 +25,37 @@ export function EditableCanvas(
   const drawing = useDrawing();
   const { card, open, select } = drawing;
   const [tool, setTool] = useState<Tool>("select");
+  const textBeforeTool = useRef("");
+  const arrowCard = card !== undefined && "arrow" in card ? card : undefined;
   const [over, setOver] = useState<Link>();
   const pickTool = (next: Tool): void => {
+    if (tool === "select") textBeforeTool.current = sheet.text;
+    else if (next === "select") sheet.edit((text) => untangled(textBeforeTool.current, text));
     setTool(next);
     select(undefined);
   };
   useDrawKeys(drawing, pickTool, isCompact);
   useFocusOnSelection(card === undefined, ui.box, isCompact);
-  // Opening any card switches the Arrow tool off.
-  if (tool === "arrow" && card !== undefined) setTool("select");
+  // A card that is not about an arrow switches the Arrow tool off.
+  if (tool === "arrow" && card !== undefined && !arrowCard) setTool("select");
 
   const isOver = ({ from, to }: Link): boolean =>
     over !== undefined &&
     (isSameLink(over, { from, to }) || isSameLink(over, { from: to, to: from }));
-  const selected =
-    card?.type === "arrow" ? card.arrow : card?.type === "quick" ? card.spot.into : undefined;
+  const selected = card?.type === "quick" ? card.spot.into : arrowCard?.arrow;
   const marked = card?.type === "quick" ? card.spot.from : ui.box;
   const arrows = props.arrows.map((arrow): ArrowLook => ({
     ...arrow,
     state: isOver(arrow) ? "maybe" : arrow.state,
     isSelected: selected ? isSameLink(arrow, selected) : arrow.isSelected,
   }));
-  // Return to the Select tool after each arrow.
-  const connect = (arrow: Link): void => {
-    drawing.connect(arrow);
-    setTool("select");
-  };
   const onBoxClick = (box: string): void => {
     if (tool === "select") props.onBoxClick?.(box);
     if (tool === "select" || ui.box === undefined) return select(box);
-    connect({ from: ui.box, to: box });
+    drawing.drawArrow({ from: ui.box, to: box });
   };
   const gestures: Gestures = {
-    onConnect: connect,
+    onConnect: drawing.drawArrow,
     onEmptyPlace: (at, from) => open({ type: "quick", spot: { at, from } }),
     onBoxDoubleClick(box) {
       select(box);
@@ -74,8 +73,11 @@ export function EditableCanvas(
       if (kind !== undefined) drawing.addBox(paletteName(kind), kind, { at, into }, false);
     },
   };
+  const labelPrompt = card?.type === "arrow" ? "Type to label this arrow." : undefined;
   const arrowPrompt =
-    ui.box === undefined ? "Pick the box where the arrow starts." : "Pick the box where it ends.";
+    ui.box === undefined
+      ? `${labelPrompt ?? ""} Pick the box where a new arrow starts, or press Esc.`
+      : "Pick the box where it ends.";
   const dropPrompt = over && `Drop it on the arrow from ${over.from} to ${over.to}.`;
   const rowButton = (box: string, name: string): ReactElement => (
     <RowButton drawing={drawing} row={{ box, name }} />
@@ -90,19 +92,23 @@ export function EditableCanvas(
       renderRow={props.renderRow ?? (tool === "select" ? rowButton : undefined)}
       gestures={gestures}
       onBoxClick={onBoxClick}
-      onArrowClick={(arrow) => {
+      onArrowClick={(arrow, isDouble) => {
         select(undefined);
-        open({ type: "arrow", arrow });
+        open({ type: isDouble ? "label" : "arrow", arrow });
       }}
-      // Dropping an arrow on the empty canvas opens quick add and also fires a click, which must not close it.
-      onPaneClick={() => card?.type !== "quick" && select(undefined)}
+      onPaneClick={(at) => {
+        // Only an empty note is still open after a click, which says where it goes.
+        if (card?.type === "note") drawing.startNote({ at });
+        // Dropping an arrow on the empty canvas opens quick add and also fires a click, which must not close it.
+        else if (card?.type !== "quick") select(undefined);
+      }}
     >
-      {tool === "select" && <OpenCard drawing={drawing} />}
+      {(tool === "select" || arrowCard) && <OpenCard drawing={drawing} />}
       <Tools
         drawing={drawing}
         tool={tool}
         onTool={pickTool}
-        prompt={tool === "arrow" ? arrowPrompt : dropPrompt}
+        prompt={tool === "arrow" ? arrowPrompt : (dropPrompt ?? labelPrompt)}
       />
       {props.children}
     </Canvas>

@@ -2,6 +2,7 @@ import { ViewportPortal } from "@xyflow/react";
 import { type ReactElement, useState } from "react";
 import { type Note, setNote } from "../../../../graders/designs/index.ts";
 import { IconButton } from "../../controls/icon.tsx";
+import { focusAtEnd } from "../../controls/take-focus.ts";
 import { noteArea } from "../layout/note-size.ts";
 import { useWhiteboard } from "../state/whiteboard.ts";
 
@@ -38,7 +39,10 @@ export function NoteEditor({ index, note, onClose }: Props): ReactElement {
           aria-label="Note"
           value={typed}
           onChange={({ target }) => setTyped(target.value)}
-          onBlur={() => finish(typed)}
+          onBlur={({ relatedTarget }) => {
+            const isBeingPlaced = note.text + typed === "" && relatedTarget?.matches(".canvas");
+            if (!isBeingPlaced) finish(typed);
+          }}
           onKeyDown={(event) => {
             if (event.key !== "Escape" && (event.key !== "Enter" || event.shiftKey)) return;
             event.preventDefault();
@@ -49,9 +53,4 @@ export function NoteEditor({ index, note, onClose }: Props): ReactElement {
       </div>
     </ViewportPortal>
   );
-}
-
-function focusAtEnd(field: HTMLTextAreaElement | null): void {
-  field?.focus({ preventScroll: true });
-  field?.setSelectionRange(field.value.length, field.value.length);
 }

@@ -4,21 +4,32 @@ import { useWhiteboard } from "../state/whiteboard.ts";
 import { BoxName } from "./box-name.tsx";
 import { DetailsCard } from "./details-card.tsx";
 import { DrawCard } from "./draw-card.tsx";
+import { LabelField } from "./label-field.tsx";
 import { NoteEditor } from "./note-editor.tsx";
 import { QuickAdd } from "./quick-add.tsx";
 import { RowsField } from "./rows-field.tsx";
 import { TableCard } from "./table-card.tsx";
-import { ArrowToolbar, BoxToolbar } from "./toolbars.tsx";
+import { ArrowToolbar, BoxToolbar, Toolbar } from "./toolbars.tsx";
 import type { Drawing } from "./use-drawing.ts";
 
 /** The card that is open, or else the toolbar of the selected box. */
 export function OpenCard({ drawing }: { readonly drawing: Drawing }): ReactNode {
   const { sheet, board, ui } = useWhiteboard();
   const { card, close } = drawing;
-  if (card?.type === "quick") return <QuickAdd drawing={drawing} spot={card.spot} />;
-  if (card?.type === "arrow") return <ArrowToolbar drawing={drawing} arrow={card.arrow} />;
+  if (card?.type === "quick")
+    return <QuickAdd drawing={drawing} spot={card.spot} firstKey={card.firstKey} />;
+  if (card?.type === "arrow")
+    return !card.isNew && <ArrowToolbar drawing={drawing} arrow={card.arrow} />;
+  if (card?.type === "label")
+    return (
+      <Toolbar at={card.arrow} label={`Arrow from ${card.arrow.from} to ${card.arrow.to}`}>
+        <LabelField arrow={card.arrow} firstKey={card.firstKey} onClose={close} />
+      </Toolbar>
+    );
   if (card?.type === "note")
-    return <NoteEditor key={card.index} index={card.index} note={card.note} onClose={close} />;
+    return (
+      <NoteEditor key={JSON.stringify(card)} index={card.index} note={card.note} onClose={close} />
+    );
   if (card?.type === "table")
     return <TableCard key={`${card.row.box} ${card.row.name}`} drawing={drawing} row={card.row} />;
 

@@ -69,6 +69,9 @@ export function Palette({ drawing, tool, onTool, prompt }: Props): ReactElement 
       <span>
         <kbd>D</kbd> adds data to a store
       </span>
+      <span>
+        <kbd>A</kbd> draws arrows
+      </span>
       <span>Drop a box on an arrow to insert it</span>
     </span>
   );

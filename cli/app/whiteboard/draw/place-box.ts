@@ -65,6 +65,10 @@ export function withNewBox(
   return pushes ? addArrow(result, { from, to: name }) : result;
 }
 
+export function withNewArrow(text: string, arrow: Link): string {
+  return keepingPlaces((it) => addArrow(it, arrow))(text);
+}
+
 /** Puts a box into an arrow, and into the opposite arrow if there is one. */
 export function withInserted(text: string, name: string, arrow: Link, dialect: Dialect): string {
   const board = readBoard(text);
@@ -82,13 +86,13 @@ export function withInserted(text: string, name: string, arrow: Link, dialect: D
 }
 
 /** The top left corner of a new note: around `at`, or else at the first free position below the box `from`. */
-export function notePlace(text: string, { from, at }: Spot): Point {
+export function notePlace(text: string, { from, at }: Spot, words = "\n"): Point {
   if (at !== undefined) return { x: at.x - BOX.width / 2, y: at.y - BOX.height / 2 };
   const boxes = boxesIn(text);
   const taken = [...boxes, ...readBoard(text).sketch.notes.map(noteArea)];
   const { x = 0, y: top = 0 } = boxes.find(({ name }) => name === from) ?? boxes[0] ?? {};
   for (let y = top; ; y += NOTE_STEP_PX) {
-    const room = grown(noteArea({ x, y, text: "\n" }), NOTE_STEP_PX);
+    const room = grown(noteArea({ x, y, text: words }), NOTE_STEP_PX);
     if (!taken.some((area) => overlaps(room, area))) return { x, y };
   }
 }

@@ -11,7 +11,7 @@ import {
 } from "../../../../graders/designs/index.ts";
 import { FAMILY_OF_KIND } from "../../../ui/boxes/box-colors.ts";
 import { Icon } from "../../controls/icon.tsx";
-import { takeFocus } from "../../controls/take-focus.ts";
+import { focusAtEnd } from "../../controls/take-focus.ts";
 import { useWindowEvent } from "../../controls/use-window-event.ts";
 import { ArrowLine } from "../board/arrow-line.tsx";
 import { useScreenAreas } from "../canvas/place.ts";
@@ -32,16 +32,18 @@ const PREVIEW = { from: "", to: "", state: "maybe", isHandOff: false, labels: []
 interface Props {
   readonly drawing: Drawing;
   readonly spot: Spot;
+  /** The letter that opened the field. */
+  readonly firstKey: string | undefined;
 }
 
 /**
  * A field that adds a connected box, an arrow to an existing box, or a note. Shift omits the arrow, and `/` accepts the
  * suggestion and starts the next box.
  */
-export function QuickAdd({ drawing, spot }: Props): ReactElement {
+export function QuickAdd({ drawing, spot, firstKey = "" }: Props): ReactElement {
   const { sheet, board } = useWhiteboard();
   const id = useId();
-  const [typed, setTyped] = useState("");
+  const [typed, setTyped] = useState(firstKey);
   const [active, setActive] = useState(0);
   const [listsAll, setListsAll] = useState(false);
   const { card, preview } = useCardPlace(spot);
@@ -106,7 +108,7 @@ export function QuickAdd({ drawing, spot }: Props): ReactElement {
       </svg>
       <div className="quick-add floats" style={{ left: card.x, top: card.y, width: card.width }}>
         <input
-          ref={takeFocus}
+          ref={focusAtEnd}
           type="text"
           role="combobox"
           aria-label={spot.from === undefined ? "Add a box" : `Add a box after ${spot.from}`}

@@ -16,7 +16,7 @@ import { useWhiteboard } from "../state/whiteboard.ts";
 import { canHoldData, hasArrow } from "./place-box.ts";
 import type { Drawing } from "./use-drawing.ts";
 
-const BAR = { halfWidth: 132, height: 34, gap: 14 };
+const BAR = { halfWidth: 164, height: 34, gap: 14 };
 
 export function BoxToolbar({ drawing, box }: { drawing: Drawing; box: Box }): ReactElement {
   const { sheet } = useWhiteboard();
@@ -63,6 +63,9 @@ export function ArrowToolbar({ drawing, arrow }: { drawing: Drawing; arrow: Link
           Insert a box
         </button>
       )}
+      <button type="button" aria-keyshortcuts="F2" onClick={() => open({ type: "label", arrow })}>
+        Label
+      </button>
       {!hasArrow(board, back) && (
         <>
           <button type="button" onClick={reverse}>
@@ -83,7 +86,7 @@ export function ArrowToolbar({ drawing, arrow }: { drawing: Drawing; arrow: Link
 }
 
 /** A slim row of buttons above a place, or below it if the top bar is in the way. */
-function Toolbar({
+export function Toolbar({
   at,
   label,
   children,

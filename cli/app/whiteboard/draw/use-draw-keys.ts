@@ -24,14 +24,22 @@ export function useDrawKeys(
     const isDelete = isOnBoard && (key === "delete" || key === "backspace");
     const arrow = card?.type === "arrow" ? card.arrow : undefined;
     if (key === "escape") return () => pickTool("select");
-    if (key === "a") return () => pickTool("arrow");
     if (key === "/") return () => open({ type: "quick", spot });
-    if (key === "n") return () => drawing.startNote({ from: box?.name });
+    if (arrow && key === "f2") return () => open({ type: "label", arrow });
+    if (arrow && /^\S$/u.test(event.key))
+      return () => open({ type: "label", arrow, firstKey: event.key });
+    // With Shift, a letter begins a name.
+    const letter = event.shiftKey ? undefined : key;
+    if (letter === "a") return () => pickTool("arrow");
+    if (letter === "n") return () => drawing.startNote({ from: box?.name });
+    if (letter === "d" && box && canHoldData(box.kind)) return () => open({ type: "rows" });
+    // Any other letter opens quick add, so that the rest of the word does not act as shortcuts.
+    if (/^\p{L}$/u.test(event.key) && target.matches("body, .canvas, .canvas *"))
+      return () => open({ type: "quick", spot, firstKey: event.key });
     if (isDelete && arrow)
       return () => drawing.edit((text) => removeArrow(text, arrow, drawing.dialect));
     if (box === undefined) return undefined;
     if (isDelete) return boxActions(sheet, box.name).delete.perform;
-    if (key === "d" && canHoldData(box.kind)) return () => open({ type: "rows" });
     if (key === "f2") return () => open({ type: "name" });
     const isSecondEnter = key === "enter" && target.dataset["box"] === box.name;
     return isSecondEnter ? () => open({ type: "details" }) : undefined;

@@ -1,6 +1,5 @@
 import { useState } from "react";
 import {
-  addArrow,
   type BoxKind,
   CAPACITIES,
   type Dialect,
@@ -16,15 +15,24 @@ import { skipBlankEstimates } from "../scope/skip-blank-estimates.ts";
 import { useDispatch } from "../state/use-ui.ts";
 import { useWhiteboard, type Whiteboard } from "../state/whiteboard.ts";
 import { dialectOf } from "../text/dialect.ts";
-import { hasArrow, isDeadEnd, notePlace, type Spot, withNewBox } from "./place-box.ts";
+import {
+  hasArrow,
+  isDeadEnd,
+  notePlace,
+  type Spot,
+  withNewArrow,
+  withNewBox,
+} from "./place-box.ts";
+import { untangled } from "./untangle.ts";
 
 /** The open popover, of which there is at most one. `name`, `rows` and `details` edit the selected box. */
 export type Card =
-  | { readonly type: "quick"; readonly spot: Spot }
+  | { readonly type: "quick"; readonly spot: Spot; readonly firstKey?: string }
   | { readonly type: "name"; readonly isNew?: boolean }
   | { readonly type: "rows" | "details" | "kinds" }
   | { readonly type: "table"; readonly row: Row }
-  | { readonly type: "arrow"; readonly arrow: Link }
+  | { readonly type: "arrow"; readonly arrow: Link; readonly isNew?: boolean }
+  | { readonly type: "label"; readonly arrow: Link; readonly firstKey?: string }
   | { readonly type: "note"; readonly index: number; readonly note: Note };
 
 /** The state and commands that the Draw stage's components share. */
@@ -40,7 +48,10 @@ export interface Drawing {
   readonly select: (box: string | undefined) => void;
   /** Adds and selects a box. Then prompts for its name if it has none, or for its data if it is a store. */
   readonly addBox: (name: string, kind: BoxKind, spot: Spot, isNamed: boolean) => void;
+  /** Adds an arrow, and selects the box where it ends. */
   readonly connect: (arrow: Link) => void;
+  /** Adds and selects an arrow, so that typing labels it. No box moves away from under the pointer. */
+  readonly drawArrow: (arrow: Link) => void;
   readonly startNote: (spot: Spot) => void;
 }
 
@@ -66,7 +77,7 @@ export function useDrawing(): Drawing {
     open: setCard,
     close: () => setCard(undefined),
     spot:
-      card?.type === "arrow"
+      card?.type === "arrow" && !card.isNew
         ? { into: card.arrow }
         : { from: caller?.name ?? ui.box ?? only?.name },
     dialect,
@@ -82,16 +93,23 @@ export function useDrawing(): Drawing {
       const isFirst = subject !== undefined && board.boxes.every((box) => box.kind === "client");
       sheet.edit((text) => {
         const begun = isFirst ? skipBlankEstimates(text, subject.system) : text;
-        return withNewBox(begun, { name, kind }, spot, dialect);
+        return untangled(text, withNewBox(begun, { name, kind }, spot, dialect));
       });
       arriveAt(name, kind, spot.from ?? spot.into?.from);
       if (!isNamed) setCard({ type: "name", isNew: true });
       else setCard(CAPACITIES[kind].role === "store" ? { type: "rows" } : undefined);
     },
     connect(arrow) {
-      edit((text) => addArrow(text, arrow));
+      sheet.edit((text) => untangled(text, withNewArrow(text, arrow)));
       arriveAt(arrow.to, findBox(board, arrow.to)?.kind, arrow.from);
       setCard(undefined);
+    },
+    drawArrow(arrow) {
+      sheet.edit((text) => withNewArrow(text, arrow));
+      dispatch.deselectBox();
+      const kind = findBox(board, arrow.to)?.kind;
+      setCallerId(sheet.boxIds.get(kind && isDeadEnd(kind) ? arrow.from : arrow.to));
+      setCard({ type: "arrow", arrow, isNew: true });
     },
     startNote(spot) {
       const note = { ...notePlace(sheet.text, spot), text: "" };
@@ -102,7 +120,7 @@ export function useDrawing(): Drawing {
 
 /** Whether the card's box, arrow or row still exists. An edit or an undo may have removed it. */
 function isCurrent(card: Card, { board, subject, ui }: Whiteboard): boolean {
-  if (card.type === "arrow") return hasArrow(board, card.arrow);
+  if ("arrow" in card) return hasArrow(board, card.arrow);
   if (card.type === "table")
     return rowsIn(board, card.row.box, dialectOf(subject?.task)).includes(card.row.name);
   return ui.box !== undefined || !["name", "rows", "details"].includes(card.type);

@@ -47,3 +47,14 @@ export function segmentsOf(points: readonly Point[]): Area[] {
     };
   });
 }
+
+/** How many square pixels of the others an area covers. */
+export function covered(area: Area, others: readonly Area[]): number {
+  let total = 0;
+  for (const { x, y, width, height } of others) {
+    const across = Math.min(area.x + area.width, x + width) - Math.max(area.x, x);
+    const down = Math.min(area.y + area.height, y + height) - Math.max(area.y, y);
+    total += Math.max(0, across) * Math.max(0, down);
+  }
+  return total;
+}

@@ -2,7 +2,6 @@ import {
   type Board,
   type BoxKind,
   type Dialect,
-  memoized,
   type Point,
   type Positions,
   readBoard,
@@ -10,27 +9,20 @@ import {
   TYPED,
   writePositions,
 } from "../../../../graders/designs/index.ts";
-import { type Size, grown, overlaps } from "./area.ts";
-import { contentsOf, graphOf } from "./board-links.ts";
+import { grown, overlaps } from "./area.ts";
+import { contentsOf } from "./board-links.ts";
 import { type PlacedBox, boxAt, cornerAt, placeAt } from "./box-size.ts";
 import { freePlace, freePlaceBeside, roomToGrow } from "./free-place.ts";
-import { type Graph, LANE, MIN_GAP, layOut } from "./lay-out.ts";
+import { LANE, MIN_GAP } from "./lay-out.ts";
 import type { Link } from "./link.ts";
 import { noteArea } from "./note-size.ts";
 import { CROWDED, pushApart } from "./push-apart.ts";
+import { tidyInputOf, tidyLayout } from "./tidy-layout.ts";
 
 type Change = (text: string) => string;
 
-/** What the board has free on a 1440x900 screen. Places are saved, so they cannot depend on the real screen. */
-export const LAPTOP_CANVAS: Size = { width: 1400, height: 680 };
-
 /** A dropped box that is so nearly in line with another is put in line. */
 const SNAP = 10;
-const MAX_LAYOUTS = 50;
-const tidyLayout = memoized(
-  (graph) => layOut([JSON.parse(graph) as Graph], LAPTOP_CANVAS),
-  MAX_LAYOUTS,
-);
 
 /**
  * Boxes are where the sheet says, or in a free place, and pushed apart where they have outgrown their places.
@@ -38,7 +30,7 @@ const tidyLayout = memoized(
  */
 export function layoutOf(board: Board, pinned: Positions, dialect: Dialect = TYPED): Positions {
   const isTidy = !board.boxes.some(({ name }) => pinned.has(name));
-  const known = isTidy ? tidyLayout(tidyGraphOf(board)) : pinned;
+  const known = isTidy ? tidyLayout(tidyInputOf(board)) : pinned;
   const contents = new Map(contentsOf(board, dialect).map((box) => [box.name, box]));
   const boxes: PlacedBox[] = [];
   for (const [name, place] of known) {
@@ -56,7 +48,7 @@ export function keepingPlaces(change: Change): Change {
   return (text) => {
     const changed = change(text);
     const after = readBoard(changed);
-    if (tidyGraphOf(readBoard(text)) === tidyGraphOf(after)) return changed;
+    if (tidyInputOf(readBoard(text)) === tidyInputOf(after)) return changed;
     const pinned = new Map([...positionsIn(text), ...newPlaces(text, changed)]);
     return writePositions(changed, layoutOf(after, pinned));
   };
@@ -66,7 +58,7 @@ export function keepingPlaces(change: Change): Change {
 export function placeBox(text: string, name: string, move: (place: Point) => Point): string {
   const positions = positionsIn(text);
   const place = positions.get(name);
-  return place ? writePositions(text, new Map(positions).set(name, move(place))) : text;
+  return place ? writePositions(text, new Map(positions).set(name, move(place)), true) : text;
 }
 
 /** Puts down a dragged box: in line with a box that it nearly is in line with, and beside one that it would crowd. */
@@ -150,8 +142,4 @@ function newPlaces(text: string, changed: string): [string, Point][] {
   return [...readPositions(changed)].filter(
     ([name, { x, y }]) => before.get(name)?.x !== x || before.get(name)?.y !== y,
   );
-}
-
-function tidyGraphOf(board: Board): string {
-  return JSON.stringify(graphOf(board, contentsOf(board, TYPED)));
 }

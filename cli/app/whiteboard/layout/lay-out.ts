@@ -46,11 +46,21 @@ interface Grid {
   readonly hasSpareSeats: boolean;
 }
 
+interface Options {
+  /** Multiplies the cost of an arrow that crosses another arrow or a box. */
+  readonly crossingWeight?: number;
+  readonly maxGap?: Readonly<Record<Axis, number>>;
+}
+
 /**
  * Seats boxes in a grid that fills a canvas, and that outgrows it only if they would be unreadable otherwise.
  * @param graphs designs that are shown in turn. A box has the same place in all of them.
  */
-export function layOut(graphs: readonly Graph[], canvas: Size): Positions {
+export function layOut(
+  graphs: readonly Graph[],
+  canvas: Size,
+  { crossingWeight = 1, maxGap }: Options = {},
+): Positions {
   const guests = guestsOf(graphs);
   const all = [...guests.values()];
   const grid = gridFor(all, canvas);
@@ -70,12 +80,12 @@ export function layOut(graphs: readonly Graph[], canvas: Size): Positions {
     return overflowCost("x") + overflowCost("y") + BESIDE_CLIENTS_COST * intruders.length;
   };
   seatInOrder(all, columns);
-  improveSeating(all, tiesOf(graphs, guests), grid, gridCost);
+  improveSeating(all, tiesOf(graphs, guests), grid, gridCost, crossingWeight);
   // People read from the top left, so that is where requests should begin.
   if ((all.find(({ isClient }) => isClient)?.column ?? 0) > (columns - 1) / 2)
     for (const guest of all) guest.column = columns - 1 - guest.column;
   const middlesOn = (axis: Axis, length: number): number[] => {
-    let gap: number = MAX_GAP[rowAxis === "x" ? "right" : "down"][axis];
+    let gap: number = (maxGap ?? MAX_GAP[rowAxis === "x" ? "right" : "down"])[axis];
     // Where arrows have words, room for those is worth more than large text.
     const wanted = (rowAxis === "x" ? length : length / READABLE_ZOOM) - 2 * MARGIN;
     while (gap > MIN_GAP[axis] && spread(axis, gap).length > wanted) gap -= 2;

@@ -26,6 +26,7 @@ export function improveSeating(
   ties: readonly Tie[],
   { columns, rows }: Readonly<Record<"columns" | "rows", number>>,
   gridCost: () => number,
+  crossingWeight: number,
 ): void {
   let seed = 1;
   const random = (): number => (seed = (seed * 48_271) % 2_147_483_647) / 2_147_483_647;
@@ -48,11 +49,11 @@ export function improveSeating(
         it.row = here.row + there.row - it.row;
       }
     };
-    const before = seatingCost(moved, guests, ties, columns);
+    const before = seatingCost(moved, guests, ties, columns, crossingWeight);
     swap();
-    const heat = HEAT.first * (HEAT.last / HEAT.first) ** (done / tries);
+    const heat = crossingWeight * HEAT.first * (HEAT.last / HEAT.first) ** (done / tries);
     const allowed = before + whole - heat * Math.log(random());
-    const after = seatingCost(moved, guests, ties, columns);
+    const after = seatingCost(moved, guests, ties, columns, crossingWeight, allowed);
     const newWhole = after > allowed ? Infinity : gridCost();
     if (after + newWhole > allowed) swap();
     else whole = newWhole;

@@ -30,12 +30,14 @@ const COST = {
   foundersNotDownward: 2.5,
 };
 
-/** The part of a seating's cost that depends on where the `moved` guests sit. */
+/** The part of a seating's cost that depends on where the `moved` guests sit. It stops counting above `limit`. */
 export function seatingCost(
   moved: readonly Guest[],
   guests: readonly Guest[],
   ties: readonly Tie[],
   columns: number,
+  crossingWeight: number,
+  limit = Infinity,
 ): number {
   let cost = 0;
   for (const { isClient, isFounder, row, column } of moved) {
@@ -43,17 +45,23 @@ export function seatingCost(
       (isFounder ? COST.founderOffCenter : COST.offCenter) * Math.abs(column - (columns - 1) / 2);
     if (isClient) cost += COST.lowClient * row;
   }
-  const isMoved = ties.map(({ from, to }) => moved.includes(from) || moved.includes(to));
-  ties.forEach((tie, at) => {
-    for (const guest of isMoved[at] === true ? guests : moved)
-      if (isInTheWay(guest, tie)) cost += COST.detour * tie.weight;
-    if (isMoved[at] !== true) return;
-    cost += tie.weight * lengthCost(tie);
-    ties.forEach((other, index) => {
-      if ((index > at || isMoved[index] !== true) && cross(tie, other))
-        cost += COST.crossing * Math.min(tie.weight, other.weight);
-    });
-  });
+  const settled: Tie[] = [];
+  const pulled: Tie[] = [];
+  for (const tie of ties) {
+    const isPulled = moved.some((guest) => guest === tie.from || guest === tie.to);
+    (isPulled ? pulled : settled).push(tie);
+    if (isPulled) cost += tie.weight * lengthCost(tie);
+  }
+  if (cost > limit) return cost;
+  for (const tie of settled) cost += crossingWeight * detourCost(tie, moved);
+  for (const tie of pulled) {
+    if (cost > limit) break;
+    cost += crossingWeight * detourCost(tie, guests);
+    for (const other of settled)
+      if (cross(tie, other))
+        cost += crossingWeight * COST.crossing * Math.min(tie.weight, other.weight);
+    settled.push(tie);
+  }
   return cost;
 }
 
@@ -68,6 +76,12 @@ function lengthCost({ from, to }: Tie): number {
     founders +
     (across > 0 && down !== 0 ? COST.bend : 0)
   );
+}
+
+function detourCost(tie: Tie, guests: readonly Guest[]): number {
+  let cost = 0;
+  for (const guest of guests) if (isInTheWay(guest, tie)) cost += COST.detour * tie.weight;
+  return cost;
 }
 
 function isInTheWay(guest: Guest, tie: Tie): boolean {

@@ -2,6 +2,7 @@ import type { ReactElement } from "react";
 import { addJob, type Diagram } from "../../../../graders/designs/index.ts";
 import { useDispatch } from "../state/use-ui.ts";
 import { useWhiteboard } from "../state/whiteboard.ts";
+import { OtherOperations } from "./other-operations.tsx";
 import { labelOf } from "./requests.ts";
 import { TraceCard } from "./trace-card.tsx";
 
@@ -13,7 +14,7 @@ interface Props {
   readonly onClose: () => void;
 }
 
-/** The menu that adds an optional request, a background job, a step from a store, or data. */
+/** The menu that adds an optional request, a background job, a step from a store, data, or an API operation. */
 export function AddCard({ requests, onAddData, onRelay, onClose }: Props): ReactElement {
   const whiteboard = useWhiteboard();
   const dispatch = useDispatch();
@@ -55,6 +56,7 @@ export function AddCard({ requests, onAddData, onRelay, onClose }: Props): React
       <button type="button" className="trace-choice" onClick={onAddData}>
         Data in a box
       </button>
+      <OtherOperations />
     </TraceCard>
   );
 }

@@ -5,7 +5,7 @@ import {
   type Positions,
   readBoard,
 } from "../../../../graders/designs/index.ts";
-import type { Scene } from "../arrows/draw-arrows.ts";
+import type { Scene } from "../layout/arrows/draw-arrows.ts";
 import { type ArrowLook, arrowLooks } from "../board/arrow-look.ts";
 import { type BoxLook, boxLook, shownVerdict, sizeText } from "../board/box-look.ts";
 import { sceneOf } from "../board/scene.ts";
@@ -101,6 +101,6 @@ function onlyRequest(board: Board, { id }: Diagram): Board {
   const names = new Set(
     diagrams.flatMap(({ steps }) => steps.flatMap(({ from, to }) => [from, to])),
   );
-  const sketch = { arrows: [], rows: [], notes: [] };
+  const sketch = { ...board.sketch, arrows: [], rows: [], notes: [] };
   return { ...board, diagrams, sketch, boxes: board.boxes.filter(({ name }) => names.has(name)) };
 }

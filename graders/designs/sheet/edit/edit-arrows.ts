@@ -4,7 +4,7 @@ import { dropMisses } from "./drop-misses.ts";
 import { removeStep, stepsWithReplies } from "./edit-steps.ts";
 import { keepDrawing } from "./keep-drawing.ts";
 import { readBoard, type Step } from "./read-board.ts";
-import { editSketch, type PlainArrow } from "./sketch.ts";
+import { editSketch, type PlainArrow, readSketch, type Sketch } from "./sketch.ts";
 
 /** Adds an arrow, unless it already exists or is a self-loop. */
 export function addArrow(text: string, { from, to }: PlainArrow): string {
@@ -24,7 +24,27 @@ export function removeArrow(text: string, arrow: PlainArrow, dialect: Dialect): 
 
 /** Reverses an arrow and removes its steps, which would be meaningless in the other direction. */
 export function reverseArrow(text: string, { from, to }: PlainArrow, dialect: Dialect): string {
-  return addArrow(removeArrow(text, { from, to }, dialect), { from: to, to: from });
+  const back = { from: to, to: from };
+  return addArrow(removeArrow(moveLabel(text, { from, to }, back), { from, to }, dialect), back);
+}
+
+export function arrowLabelIn({ labels }: Sketch, arrow: PlainArrow): string | undefined {
+  return labels.find((label) => isSameArrow(label, arrow))?.text;
+}
+
+/** Sets an arrow's label. A blank label is removed. */
+export function labelArrow(text: string, arrow: PlainArrow, words: string): string {
+  const own = words.trim() === "" ? [] : [{ ...arrow, text: words.trim() }];
+  return editSketch(text, ({ labels }) => ({
+    labels: [...labels.filter((label) => !isSameArrow(label, arrow)), ...own],
+  }));
+}
+
+/** Hands an arrow's label to the arrow that replaces it, unless that arrow has its own. */
+export function moveLabel(text: string, old: PlainArrow, next: PlainArrow): string {
+  const sketch = readSketch(text);
+  const words = arrowLabelIn(sketch, next) ?? arrowLabelIn(sketch, old) ?? "";
+  return labelArrow(labelArrow(text, old, ""), next, words);
 }
 
 export function isAlong(step: Step, arrow: PlainArrow): boolean {
@@ -32,7 +52,7 @@ export function isAlong(step: Step, arrow: PlainArrow): boolean {
 }
 
 export function withoutSketched(text: string, arrow: PlainArrow): string {
-  return editSketch(text, ({ arrows }) => ({
+  return editSketch(labelArrow(text, arrow, ""), ({ arrows }) => ({
     arrows: arrows.filter((other) => !isSameArrow(other, arrow)),
   }));
 }

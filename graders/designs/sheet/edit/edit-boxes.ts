@@ -95,8 +95,9 @@ export function renameBox(text: string, from: string, to: string): string {
             .join(";"),
   );
   const newName = (name: string): string => (name === from ? to : name);
-  const sketched = editSketch(renamed, ({ arrows, rows }) => ({
+  const sketched = editSketch(renamed, ({ arrows, labels, rows }) => ({
     arrows: arrows.map((arrow) => ({ from: newName(arrow.from), to: newName(arrow.to) })),
+    labels: labels.map((it) => ({ ...it, from: newName(it.from), to: newName(it.to) })),
     rows: rows.map((row) => ({ ...row, box: newName(row.box) })),
   }));
   const positions = [...readPositions(text)].map(([name, at]) => [newName(name), at] as const);
@@ -129,8 +130,9 @@ export function removeBox(sheet: string, name: string): string {
   const result = removals
     .toSorted((a, b) => a.line - b.line)
     .reduceRight((it, { remove }) => remove(it), text);
-  const sketched = editSketch(keepDrawing(text, result, TYPED), ({ arrows, rows }) => ({
+  const sketched = editSketch(keepDrawing(text, result, TYPED), ({ arrows, labels, rows }) => ({
     arrows: arrows.filter(({ from, to }) => from !== name && to !== name),
+    labels: labels.filter(({ from, to }) => from !== name && to !== name),
     rows: rows.filter(({ box }) => box !== name),
   }));
   return writePositions(sketched, new Map([...readPositions(text)].filter(([it]) => it !== name)));

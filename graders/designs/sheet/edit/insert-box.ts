@@ -2,7 +2,7 @@ import type { Box } from "../../design/design.ts";
 import { type BoxKind, CAPACITIES } from "../../task/capacities.ts";
 import { printMessage } from "../drawing/step-label.ts";
 import type { Dialect } from "./dialect.ts";
-import { addArrow, isAlong, withoutSketched } from "./edit-arrows.ts";
+import { addArrow, isAlong, moveLabel, withoutSketched } from "./edit-arrows.ts";
 import { addStepBeside, changeStep, type NewStep } from "./edit-steps.ts";
 import { type Board, type Diagram, findBox, readBoard, type Step } from "./read-board.ts";
 import type { PlainArrow } from "./sketch.ts";
@@ -38,6 +38,7 @@ export function insertBox(text: string, arrow: PlainArrow, name: string, dialect
   // From the bottom up, so that the steps still to go keep their lines.
   for (const { diagram, step } of along.toSorted((a, b) => a.step.line - b.step.line).toReversed())
     result = routeThrough(result, diagram, step, [from, box, to], dialect);
+  result = moveLabel(result, arrow, toBox);
   return addArrow(addArrow(withoutSketched(result, arrow), toBox), { from: name, to: arrow.to });
 }
 

@@ -1,7 +1,7 @@
 import { plainArrowsOf, rowsIn } from "./board-contents.ts";
 import type { Dialect } from "./dialect.ts";
 import { type Board, readBoard } from "./read-board.ts";
-import { editSketch, type PlainArrow, type Row } from "./sketch.ts";
+import { editSketch, type Row } from "./sketch.ts";
 
 /** Saves to the sketch the arrows and rows that only deleted steps implied, so that they stay on the board. */
 export function keepDrawing(before: string, after: string, dialect: Dialect): string {
@@ -21,18 +21,7 @@ export function keepDrawing(before: string, after: string, dialect: Dialect): st
   }));
 }
 
-function lostOf<T>(before: readonly T[], after: readonly T[]): T[] {
+export function lostOf<T>(before: readonly T[], after: readonly T[]): T[] {
   const kept = new Set(after.map((item) => JSON.stringify(item)));
   return before.filter((item) => !kept.has(JSON.stringify(item)));
-}
-
-/** Removes the drawn arrows that lost all their steps in an edit, such as the insertion of a load balancer. */
-export function dropAbandonedArrows(before: string, after: string): string {
-  const usedIn = (text: string): PlainArrow[] => {
-    const board = readBoard(text);
-    return plainArrowsOf({ ...board, sketch: { ...board.sketch, arrows: [] } });
-  };
-  const abandoned = lostOf(usedIn(before), usedIn(after));
-  if (abandoned.length === 0) return after;
-  return editSketch(after, ({ arrows }) => ({ arrows: lostOf(arrows, abandoned) }));
 }

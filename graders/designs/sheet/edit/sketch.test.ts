@@ -26,7 +26,7 @@ const REQUEST = {
 } as const;
 const BLANK = renderMarkdown(REQUEST);
 const OURS = answerSheet();
-const EMPTY: Sketch = { arrows: [], rows: [], notes: [] };
+const EMPTY: Sketch = { arrows: [], labels: [], rows: [], notes: [] };
 const AWKWARD = [
   "policy: x",
   "a | b",
@@ -44,6 +44,7 @@ const AWKWARD = [
 ];
 const SKETCH: Sketch = {
   arrows: [{ from: "a -> b", to: "Redis" }],
+  labels: [{ from: "a -> b", to: "Redis", text: "policy: a @ b -->" }],
   rows: [{ box: "x @ y", name: "links" }],
   notes: AWKWARD.map((text, x) => ({ x, y: -5, text })),
 };
@@ -57,6 +58,7 @@ describe("the sketch", () => {
     const at = fc.integer({ min: -9999, max: 9999 });
     const sketches = fc.record({
       arrows: fc.array(fc.record({ from: name, to: name }), { maxLength: 1 }),
+      labels: fc.array(fc.record({ from: name, to: name, text: name }), { maxLength: 1 }),
       rows: fc.array(fc.record({ box: name, name }), { maxLength: 1 }),
       notes: fc.array(fc.record({ x: at, y: at, text }), { maxLength: 3 }),
     });

@@ -21,6 +21,7 @@ export interface Note extends Point {
 /** What was drawn on the whiteboard besides boxes and steps. No grade depends on it. */
 export interface Sketch {
   readonly arrows: readonly PlainArrow[];
+  readonly labels: readonly (PlainArrow & { readonly text: string })[];
   readonly rows: readonly Row[];
   readonly notes: readonly Note[];
 }
@@ -28,6 +29,7 @@ export interface Sketch {
 /** The HTML comment that stores the sketch, below the table of boxes. */
 const COMMENT = /(?:\r?\n){1,2}<!-- drawn on the whiteboard\r?\n((?:(?!-->|## )[^\n]*\n)*)-->/;
 const ARROW = /^arrow (.+?) -> (.+)$/gm;
+const LABEL = /^label (.+?) @ (.+?) -> (.+)$/gm;
 const ROW = /^data (.+?) @ (.+)$/gm;
 const NOTE = /^note (-?\d{1,9}) (-?\d{1,9})(?: (.*))?$/gm;
 /** Characters to escape, since they would end the comment or the line, or parse as a table row or an answer. */
@@ -42,6 +44,11 @@ export function readSketch(text: string): Sketch {
     arrows: Array.from(body.matchAll(ARROW), ([, from, to]) => ({
       from: decode(from),
       to: decode(to),
+    })),
+    labels: Array.from(body.matchAll(LABEL), ([, words, from, to]) => ({
+      from: decode(from),
+      to: decode(to),
+      text: decode(words),
     })),
     rows: Array.from(body.matchAll(ROW), ([, name, box]) => ({
       box: decode(box),
@@ -58,9 +65,10 @@ export function readSketch(text: string): Sketch {
 /** Replaces the parts of the sketch that `change` returns. An empty sketch leaves no comment. */
 export function editSketch(text: string, change: (sketch: Sketch) => Partial<Sketch>): string {
   const sketch = readSketch(text);
-  const { arrows, rows, notes } = { ...sketch, ...change(sketch) };
+  const { arrows, labels, rows, notes } = { ...sketch, ...change(sketch) };
   const lines = [
     ...new Set(arrows.map(({ from, to }) => `arrow ${encode(from)} -> ${encode(to)}`)),
+    ...labels.map((it) => `label ${encode(it.text)} @ ${encode(it.from)} -> ${encode(it.to)}`),
     ...new Set(rows.map(({ box, name }) => `data ${encode(name)} @ ${encode(box)}`)),
     ...notes.flatMap(noteLines),
   ];

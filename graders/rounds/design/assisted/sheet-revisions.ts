@@ -1,5 +1,9 @@
 import { applyPatch, createPatch } from "diff";
-import { readPositions, writePositions } from "../../../designs/sheet/edit/positions.ts";
+import {
+  isArranged,
+  readPositions,
+  writePositions,
+} from "../../../designs/sheet/edit/positions.ts";
 import { editSketch, readSketch } from "../../../designs/sheet/edit/sketch.ts";
 import { seededNumber } from "../choose-follow-up.ts";
 
@@ -18,9 +22,11 @@ export function undoPatch(before: string, after: string): string {
 export function undone(sheet: string, patch: string): string | undefined {
   const text = applyPatch(withoutHandwork(sheet), patch);
   if (text === false) return undefined;
-  return editSketch(writePositions(text, readPositions(sheet)), () => readSketch(sheet));
+  return editSketch(writePositions(text, readPositions(sheet), isArranged(sheet)), () =>
+    readSketch(sheet),
+  );
 }
 
 function withoutHandwork(sheet: string): string {
-  return editSketch(writePositions(sheet, new Map()), () => ({ arrows: [], rows: [], notes: [] }));
+  return editSketch(writePositions(sheet, new Map()), () => readSketch(""));
 }

@@ -1,5 +1,5 @@
 import type { FlawQuestion } from "../../../../../graders/study/index.ts";
-import type { Scene } from "../../../whiteboard/arrows/draw-arrows.ts";
+import type { Scene } from "../../../whiteboard/layout/arrows/draw-arrows.ts";
 import type { ArrowLook } from "../../../whiteboard/board/arrow-look.ts";
 import type { BoxLook } from "../../../whiteboard/board/box-look.ts";
 import { sceneOf } from "../../../whiteboard/board/scene.ts";

@@ -1,5 +1,5 @@
-import type { Point } from "../../../../graders/designs/index.ts";
-import { type Area, contains, grown, overlaps, segmentsOf } from "../layout/area.ts";
+import type { Point } from "../../../../../graders/designs/index.ts";
+import { type Area, contains, grown, overlaps, segmentsOf } from "../area.ts";
 import type { LabelForm } from "./label-forms.ts";
 
 export type PlacedLabel = LabelForm & Point;

@@ -1,10 +1,11 @@
-import type { Point } from "../../../../graders/designs/index.ts";
-import { type Area, grown, overlaps, segmentsOf } from "../layout/area.ts";
-import type { PlacedBox } from "../layout/box-size.ts";
-import { type Link, linkKey } from "../layout/link.ts";
-import { outlineOf } from "../layout/shapes.ts";
+import type { Point } from "../../../../../graders/designs/index.ts";
+import { type Area, grown, overlaps, segmentsOf } from "../area.ts";
+import type { PlacedBox } from "../box-size.ts";
+import { type Link, linkKey } from "../link.ts";
+import { outlineOf } from "../shapes.ts";
 import { type LabelLine, badgeForms, wordedForms } from "./label-forms.ts";
 import { CLEARANCE, Lanes } from "./lanes.ts";
+import { type PlacedCaption, placeCaption } from "./place-caption.ts";
 import { type PlacedLabel, placeLabel } from "./place-label.ts";
 import { routeArrow } from "./route-arrow.ts";
 
@@ -21,6 +22,7 @@ export interface Scene {
 
 export interface SceneArrow extends Link {
   readonly lines: readonly LabelLine[];
+  readonly caption?: string | undefined;
   /** A faint arrow is no part of the shown request. It makes way for the others and their labels. */
   readonly isFaint: boolean;
   /** Whether this arrow and the opposite arrow are drawn as one line with two heads. */
@@ -36,6 +38,7 @@ interface RoutedArrow {
 export interface DrawnArrow extends RoutedArrow {
   /** The route, extended at both ends to the outlines of its boxes. */
   readonly points: readonly Point[];
+  readonly caption: PlacedCaption | undefined;
 }
 
 /** The drawn arrows, keyed by `linkKey`. */
@@ -54,11 +57,20 @@ export function drawArrows(scene: Scene, before?: Drawing): Drawing {
   const first = scene.isSteady && !before ? routeAll({ ...scene, arrows: bare }) : before;
   const routed = routeAll(scene, first);
   const drawing = new Map<string, DrawnArrow>();
+  const taken: Area[] = [...scene.boxes, ...(scene.notes ?? [])];
+  for (const { route, label } of routed.values())
+    taken.push(...segmentsOf(route).map((it) => grown(it, GAP.badge)), ...(label ? [label] : []));
   for (const link of scene.arrows) {
     const arrow = routed.get(linkKey(link));
     const [start, end] = endsOf(link, scene);
-    if (arrow && start && end)
-      drawing.set(linkKey(link), { ...arrow, points: meetOutlines(arrow.route, start, end) });
+    if (!arrow || !start || !end) continue;
+    const caption = link.caption ? placeCaption(link.caption, arrow.route, taken) : undefined;
+    if (caption) taken.push(caption);
+    drawing.set(linkKey(link), {
+      ...arrow,
+      caption,
+      points: meetOutlines(arrow.route, start, end),
+    });
   }
   return drawing;
 }

@@ -1,8 +1,10 @@
 import { expect, test } from "vitest";
-import { dropAbandonedArrows } from "./keep-drawing.ts";
-import { editSketch, readSketch } from "./sketch.ts";
+import { dropAbandonedArrows } from "./abandoned-arrows.ts";
+import { plainArrowsOf } from "./board-contents.ts";
+import { readBoard } from "./read-board.ts";
+import { editSketch } from "./sketch.ts";
 
-test("an arrow goes when its steps are led around it, and an arrow that never had any stays", () => {
+test("a balancer takes over every step of the direct arrow, and an arrow without steps stays", () => {
   const unused = { from: "API", to: "Client" };
   const sheet = editSketch(
     [
@@ -10,10 +12,15 @@ test("an arrow goes when its steps are led around it, and an arrow that never ha
       "| box | kind |\n| --- | --- |\n| Client | client |\n| LB | balancer |\n| API | service |\n",
       "## Requests\n\n### get\n",
       "```mermaid\nsequenceDiagram\n  Client->>API: get\n```\n",
+      "### stats\n\n```mermaid\nsequenceDiagram\n  Client->>API: stats\n```\n",
     ].join("\n"),
     () => ({ arrows: [{ from: "Client", to: "API" }, unused] }),
   );
   const balanced = sheet.replace("Client->>API: get", "Client->>LB: get\n  LB->>API: get");
-  expect(readSketch(dropAbandonedArrows(sheet, balanced)).arrows).toEqual([unused]);
+  expect(plainArrowsOf(readBoard(dropAbandonedArrows(sheet, balanced)))).toEqual([
+    unused,
+    { from: "Client", to: "LB" },
+    { from: "LB", to: "API" },
+  ]);
   expect(dropAbandonedArrows(sheet, sheet)).toBe(sheet);
 });

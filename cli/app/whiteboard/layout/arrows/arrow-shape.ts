@@ -1,4 +1,4 @@
-import type { Point } from "../../../../graders/designs/index.ts";
+import type { Point } from "../../../../../graders/designs/index.ts";
 
 /** SVG paths. */
 export interface ArrowShape {

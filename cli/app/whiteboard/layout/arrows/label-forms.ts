@@ -1,5 +1,5 @@
-import type { Size } from "../layout/area.ts";
-import { textWidth } from "../layout/text-width.ts";
+import type { Size } from "../area.ts";
+import { textWidth } from "../text-width.ts";
 
 /** What an arrow's label says about one step. */
 export interface LabelLine {

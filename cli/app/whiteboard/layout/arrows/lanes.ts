@@ -1,7 +1,7 @@
-import type { Point } from "../../../../graders/designs/index.ts";
-import { type Area, grown, segmentsOf } from "../layout/area.ts";
-import { BOX, type PlacedBox } from "../layout/box-size.ts";
-import { LANE } from "../layout/lay-out.ts";
+import type { Point } from "../../../../../graders/designs/index.ts";
+import { type Area, grown, segmentsOf } from "../area.ts";
+import { BOX, type PlacedBox } from "../box-size.ts";
+import { LANE } from "../lay-out.ts";
 
 /** Minimum distance in pixels between an arrow and a box that it passes. */
 export const CLEARANCE = 11;
@@ -11,6 +11,8 @@ const REACH = 5 * LANE;
 const MIN_DISTANCE = 8;
 /** Maximum size of the grid. A larger grid would take seconds to search. */
 const MAX_CROSSINGS = 60_000;
+/** An arrow takes a detour of up to this many pixels to avoid crossing another. */
+const CROSSING_COST = 400;
 
 export const HORIZONTAL = 0;
 export const VERTICAL = 1;
@@ -66,7 +68,7 @@ export class Lanes {
       const along = segment.width > 0 ? HORIZONTAL : VERTICAL;
       this.penalize(grown(segment, MIN_DISTANCE), 3_000, along);
       this.penalize(grown(segment, LANE), 9, along);
-      this.penalize(grown(segment, 1), 90, 1 - along);
+      this.penalize(grown(segment, 1), CROSSING_COST, 1 - along);
     }
   }
 

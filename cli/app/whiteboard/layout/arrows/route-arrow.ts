@@ -1,7 +1,7 @@
 import type { Graph, Node } from "ngraph.graph";
 import { aStar } from "ngraph.path";
-import type { Point } from "../../../../graders/designs/index.ts";
-import type { PlacedBox } from "../layout/box-size.ts";
+import type { Point } from "../../../../../graders/designs/index.ts";
+import type { PlacedBox } from "../box-size.ts";
 import { CLEARANCE, HORIZONTAL, type Lanes, VERTICAL, indexesWithin } from "./lanes.ts";
 
 /** Where an arrow can meet a box: the point on its edge, and the first spot outside. */

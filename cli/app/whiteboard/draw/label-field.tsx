@@ -1,0 +1,43 @@
+import { type ReactElement, useState } from "react";
+import { arrowLabelIn, labelArrow } from "../../../../graders/designs/index.ts";
+import { takeFocus } from "../../controls/take-focus.ts";
+import type { Link } from "../layout/link.ts";
+import { useWhiteboard } from "../state/whiteboard.ts";
+
+const MAX_LENGTH = 40;
+
+interface Props {
+  readonly arrow: Link;
+  /** The key that opened the field. It replaces the old label. */
+  readonly firstKey: string | undefined;
+  readonly onClose: () => void;
+}
+
+/** Labels an arrow on Enter, or when the focus leaves. Escape keeps the old label. */
+export function LabelField({ arrow, firstKey, onClose }: Props): ReactElement {
+  const { sheet, board } = useWhiteboard();
+  const [typed, setTyped] = useState(firstKey ?? arrowLabelIn(board.sketch, arrow) ?? "");
+  const commit = (): void => {
+    sheet.edit((text) => labelArrow(text, arrow, typed));
+    onClose();
+  };
+  return (
+    <input
+      ref={takeFocus}
+      type="text"
+      aria-label="Label"
+      placeholder="Such as gRPC or CDC"
+      autoComplete="off"
+      maxLength={MAX_LENGTH}
+      value={typed}
+      onFocus={({ target }) => target.setSelectionRange(firstKey?.length ?? 0, typed.length)}
+      onChange={({ target }) => setTyped(target.value)}
+      onBlur={commit}
+      onKeyDown={({ key, nativeEvent }) => {
+        if (nativeEvent.isComposing) return;
+        if (key === "Enter") commit();
+        if (key === "Escape") onClose();
+      }}
+    />
+  );
+}

@@ -1,0 +1,28 @@
+import { plainArrowsOf } from "./board-contents.ts";
+import { TYPED } from "./dialect.ts";
+import { withoutSketched } from "./edit-arrows.ts";
+import { insertBox } from "./insert-box.ts";
+import { lostOf } from "./keep-drawing.ts";
+import { findBox, readBoard } from "./read-board.ts";
+import type { PlainArrow } from "./sketch.ts";
+
+/**
+ * Removes the drawn arrows that lost all their steps in an edit. If the edit put a proxy, such as a load balancer,
+ * between two boxes, their remaining direct steps go through the proxy too.
+ */
+export function dropAbandonedArrows(before: string, after: string): string {
+  const [old, now] = [usedIn(before), usedIn(after)];
+  let result = after;
+  for (const { from: proxy, to } of lostOf(now, old)) {
+    if (findBox(readBoard(after), proxy)?.capacity.role !== "proxy") continue;
+    for (const direct of old)
+      if (direct.to === to && now.some((it) => it.from === direct.from && it.to === proxy))
+        result = insertBox(result, direct, proxy, TYPED);
+  }
+  return lostOf(old, now).reduce(withoutSketched, result);
+}
+
+function usedIn(text: string): PlainArrow[] {
+  const board = readBoard(text);
+  return plainArrowsOf({ ...board, sketch: { ...board.sketch, arrows: [] } });
+}
