@@ -1,78 +1,78 @@
 // @vitest-environment happy-dom
-import { act, screen } from "@testing-library/react";
-import { expect, onTestFinished, test, vi } from "vitest";
-import { setPolicy } from "../../../graders/designs/sheet/edit/edit-policy.ts";
-import { box, click, fill, press, renderBoard } from "./fixtures/render-board.tsx";
+import { act } from "@testing-library/react";
+import { expect, test } from "vitest";
+import { click, pageOf } from "./fixtures/render-board.tsx";
+import { renderEvidence, textsOf, trayTone } from "./fixtures/render-evidence.tsx";
 
-const textOf = (selector: string): string => document.querySelector(selector)?.textContent ?? "";
+const ours = (slug: string, from: string | RegExp = "", to = "") =>
+  pageOf(slug, "answers", (sheet) => sheet.replace(from, to));
 
-test("a race plays once, in the user's names, and the keys step through it", () => {
-  vi.useFakeTimers({ toFake: ["setInterval", "clearInterval"] });
-  onTestFinished(() => void vi.useRealTimers());
-  renderBoard("uber", "answers", (sheet) =>
-    sheet
-      .replace("write assignments [guard=state] only", "write assignments [guard=check] only")
-      .replaceAll(/(read|write) assignments/g, "$1 assignment"),
-  );
-  click("Review", "Watch it happen");
-  expect(textOf(".replay > p")).toContain("Step 1 of 4");
-  expect(textOf("[data-row=assignment]")).toBe("assignmentfree");
-  expect(textOf(".replay-name span")).toContain("Book a ride");
+test("a race opens at its end, steps back, and is blocked after the fix", () => {
+  const page = ours("uber", "assignments [guard=state] only", "assignments [guard=check] only");
+  const now = renderEvidence(page, "Two riders");
+  const row = () =>
+    now()
+      .canvas.boxes.flatMap(({ rows }) => rows)
+      .find(({ name }) => name === "assignments");
+  expect(textsOf("[data-ahead=false] button")).toHaveLength(4);
+  expect(row()).toMatchObject({ tone: "bad", formerValue: "A", value: "B" });
+  click("Step back");
+  expect(row()?.value).toBe("taken by A");
 
-  for (let tick = 0; tick < 6; tick++) act(() => void vi.advanceTimersByTime(1500));
-  expect(textOf(".replay > p b")).toBe(
-    "A and B both believe that the same row of assignment is theirs.",
-  );
-  expect(textOf(".replay del")).toBe("taken by A");
-  press("ArrowLeft");
-  expect(textOf(".replay [aria-current]")).toBe("takes the row");
-  expect(textOf("[data-row=assignment]")).toBe("assignmenttaken by A");
-  press("Escape");
-  expect(document.querySelector(".watch")).toBeNull();
+  act(() => now().sheet.edit((text) => text.replace("guard=check", "guard=state")));
+  expect(now().blocked?.finding.params).toMatchObject({ data: "assignments" });
+  expect(row()).toMatchObject({ tone: "good", value: "taken by A" });
+  expect(textsOf("[data-access=blocked]")).toHaveLength(1);
 });
 
-test("a switch replays the incident, and changes the sheet only once it is saved", () => {
-  const text = renderBoard("shopping-cart", "answers", (sheet) =>
-    setPolicy(sheet, "retries=3, backoff=1s"),
-  );
-  const before = text();
-  click("Review", "Watch it happen", "Pause");
-  expect(textOf(".watch header b[data-tone]")).toBe("It does not recover.");
-
-  click(screen.getByLabelText("Load shedding"));
-  expect(document.querySelector(".watch header b[data-tone=good]")).not.toBeNull();
-  expect(document.querySelectorAll(".watch .reference")).toHaveLength(3);
-  fill(/^Load shedding:/, "soon");
-  press("Enter");
-  expect(textOf(".remedies [role=alert]")).toContain("soon");
-  fill(/^Load shedding:/, "200ms");
-  press("Enter");
-  expect(text()).toBe(before);
-
-  click("Save to design");
-  expect(text()).toContain("\npolicy: retries=3, backoff=1s, shed=200ms\n");
-  expect(document.querySelector(".review-failure")).toBeNull();
+test("a silent step is run under kata's assumption", () => {
+  renderEvidence(ours("uber", / \[guard=\w+\]/g), "Two riders");
+  expect(trayTone()).toBe("bad");
+  expect(textsOf("[data-assumed=true]")).toHaveLength(2);
 });
 
-test("an overload is shown before and after the peak comes", () => {
-  renderBoard("uber", "answers", (sheet) =>
-    sheet.replace(/(\| Socket servers \| service \|) \d+/, "$1 20"),
+test("a fix leads to the run that broke, and the other runs are a click away", () => {
+  const now = renderEvidence(ours("uber"), "A booking");
+  const { text } = now().sheet;
+  expect(now().blocked?.finding.rule).toBe("written-twice");
+  act(() => now().sheet.edit(() => text.replaceAll(/(call .*key=)\w+/g, "$1none")));
+  expect(trayTone()).toBe("bad");
+  act(() => now().sheet.edit(() => text));
+  expect(now().blocked?.finding.rule).toBe("called-twice");
+  click("Previous test");
+  expect(now().blocked?.finding.rule).toBe("written-twice");
+});
+
+test("the bars add up to the gauge of the overloaded box, or of the selected box", () => {
+  const now = renderEvidence(
+    ours("uber", /(\| Socket servers \| service \|) \d+/, "$1 20"),
+    "peak",
   );
-  click("Review", "Watch it happen");
-  expect(document.querySelector(".box.over, .watch-requests [data-tone=bad]")).toBeNull();
-  click("Forward");
-  expect(textOf(".box.over .name")).toBe("Socket servers");
-  expect(textOf(".watch-requests [data-tone=bad] b")).toBe("overloaded");
+  const gaugeOf = (box: string) => now().canvas.boxes.find(({ name }) => name === box)?.gauge;
+  expect(textsOf("li[data-tone=bad]")[0]).toContain(gaugeOf("Socket servers")?.text);
+  act(() => now().dispatch.selectBox("Gateway"));
+  expect(textsOf("li[data-tone=good]")[0]).toContain(gaugeOf("Gateway")?.text);
+});
+
+test("a hot key is named, and no gauge shows another figure", () => {
+  const now = renderEvidence(ours("ad-click-aggregation", /loop every.*/g, "rect red"), "hotKey");
+  expect(textsOf("li[data-tone=bad]")[0]).toMatch(/adID.*counts/);
+  expect(now().canvas.boxes.filter(({ gauge }) => gauge)).toEqual([]);
+});
+
+test("a finding without a run is marked on its request's path", () => {
+  const now = renderEvidence(ours("url-shortener", /ttl=\w+/g, "ttl=none"), "An expired link");
+  expect(textsOf(".evidence-path [data-tone=bad]")[0]).toContain("links");
+  expect(now().canvas.boxes.filter(({ halo }) => halo === "bad")).toHaveLength(1);
 });
 
 test("an experiment leaves no trace", () => {
-  const text = renderBoard("shopping-cart", "answers");
-  const before = text();
-  click("Review", "Try to break it");
-  click(box("Gateway"), "Kill this box");
-  expect(textOf(".watch header p")).toMatch(/^“[^“”]+” fails without Gateway/);
-  expect(text()).toBe(before);
-
-  click("Done");
-  expect(document.querySelector(".box.down")).toBeNull();
+  const now = renderEvidence(ours("shopping-cart"), "experiment");
+  const { text } = now().sheet;
+  act(() => now().dispatch.selectBox("Gateway"));
+  click("Kill this box");
+  expect(now().canvas.boxes.find(({ isDown }) => isDown)?.name).toBe("Gateway");
+  click("Next test");
+  expect(now().ui.scenario).toEqual({});
+  expect(now().sheet.text).toBe(text);
 });

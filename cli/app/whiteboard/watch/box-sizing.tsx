@@ -11,7 +11,6 @@ import {
 import { shownVerdict } from "../board/box-look.ts";
 import { useWhiteboard } from "../state/whiteboard.ts";
 import { billText } from "../words/bill-text.ts";
-import { Arithmetic, type ArithmeticRow } from "./arithmetic.tsx";
 
 /** How kata would size a box. That gives the size away, so it is offered only once the size works. */
 export function BoxSizing({ box }: { readonly box: Box }): ReactNode {
@@ -21,14 +20,19 @@ export function BoxSizing({ box }: { readonly box: Box }): ReactNode {
   const isWrong = run?.findings.some((it) => it.box === box.name && isAboutSize(it));
   if (!subject || !cost || isWrong || !shownVerdict(run?.report.design, box.name)?.size)
     return null;
-  const rows = (): ArithmeticRow[] => {
+  const rows = (): (readonly [topic: string, text: string])[] => {
     const unsized = blueprintFor(subject, parseWorksheet(resizeBox(sheet.text, box, undefined)));
     return [...sizeArithmetic(calculate(unsized), box.name), ["Your cost", billText(cost)]];
   };
   return (
     <details onToggle={({ currentTarget }) => setOpen(currentTarget.open)}>
       <summary>How kata would size it</summary>
-      {isOpen && <Arithmetic rows={rows()} />}
+      {isOpen &&
+        rows().map(([topic, text]) => (
+          <div key={topic}>
+            <b>{topic}:</b> {text}
+          </div>
+        ))}
     </details>
   );
 }

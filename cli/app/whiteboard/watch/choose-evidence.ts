@@ -24,13 +24,22 @@ import type { Whiteboard } from "../state/whiteboard.ts";
 /** One page of the tray. Its `id` is unique among a challenge's pages of that kind. */
 export type EvidencePage = { readonly id: string } & (
   | { readonly kind: "replay"; readonly replay: Replay; readonly blocked?: BlockedRun }
-  | { readonly kind: "load"; readonly scenario: Scenario; readonly requests?: readonly string[] }
+  | LoadPage
   | { readonly kind: "hotKey"; readonly use: KeyUse }
   | { readonly kind: "path" | "latency"; readonly route: Route }
   | { readonly kind: "incident" | "cost" }
 );
 
-export const PEAK_PAGE: EvidencePage = { kind: "load", id: "peak", scenario: {} };
+export interface LoadPage {
+  readonly kind: "load";
+  readonly scenario: Scenario;
+  /** The requests whose busiest box to show. */
+  readonly requests?: readonly string[];
+  /** The task's sentence about the key that is hot. */
+  readonly story?: string;
+}
+
+export const PEAK_PAGE: EvidencePage & LoadPage = { kind: "load", id: "peak", scenario: {} };
 
 const INCIDENT = "incident.";
 const LOAD_CHECKS = new Set(
@@ -63,7 +72,7 @@ export function pageOfFinding(
   return route && routePage(check === "latency" ? "latency" : "path", route);
 }
 
-/** What a challenge has withstood, in the order of what it covers, and then the paths of its requests. */
+/** What a challenge has withstood, in the order of what it covers, or else the paths of its requests. */
 export function pagesOfChallenge(
   whiteboard: Whiteboard,
   calculation: Calculation,
@@ -79,13 +88,15 @@ export function pagesOfChallenge(
   if (state !== "passed" && reasons[0]?.rule !== "incident-not-checked") return paths;
   const runs = blockedPages(whiteboard, id);
   const pages: EvidencePage[] = [];
-  for (const { findings, in: requests = challenge.requests } of challenge.covers)
+  for (const { findings, data, in: requests = challenge.requests } of challenge.covers)
     for (const name of findings) {
       if (["race", "retry", "crash", "ids"].includes(name)) pages.push(...runs);
       else if (["delivery", "freshness"].includes(name)) pages.push(...paths);
+      else if (name === "hotKey") pages.push(...hotKeyPages(calculation, requests, data));
       else pages.push(...measuredPages(calculation, name, requests));
     }
-  pages.push(...runs, ...paths);
+  pages.push(...runs);
+  if (pages.length === 0) return paths;
   return [...new Map(pages.map((page) => [keyOf(page), page])).values()];
 }
 
@@ -132,14 +143,29 @@ function measuredPages(
     return blueprint.routes
       .filter(({ request = "", task }) => requests.includes(request) && task?.maxLatency)
       .map((route) => routePage("latency", route));
-  const uses = name === "hotKey" ? keyUsesOf(calculation) : [];
-  const limited = uses.filter(
-    (it) => requests.includes(it.hotKey.request) && it.params.limit < Infinity,
-  );
-  if (limited.length > 0) return limited.map(hotKeyPage);
-  return scenariosOf(loads, name === "machine" ? "zone" : name)
-    .filter(({ hotRequest }) => hotRequest === undefined || requests.includes(hotRequest))
-    .map((scenario) => ({ kind: "load", id: name, scenario, requests }));
+  return scenariosOf(loads, name === "machine" ? "zone" : name).map((scenario) => ({
+    kind: "load",
+    id: name,
+    scenario,
+    requests,
+  }));
+}
+
+/** Each hot key against its limit. If a batch or a local cache absorbs the key, the load while the key is hot. */
+function hotKeyPages(
+  calculation: Calculation,
+  requests: readonly string[],
+  data: readonly string[] | undefined,
+): EvidencePage[] {
+  const uses = keyUsesOf(calculation).filter(({ params }) => params.limit < Infinity);
+  return calculation.blueprint.task.hotKeys.flatMap((hotKey): EvidencePage | [] => {
+    const { request, step, story } = hotKey;
+    if (!requests.includes(request) || data?.includes(step.split(" ")[1] ?? "") === false)
+      return [];
+    const use = uses.find((it) => it.hotKey === hotKey);
+    const scenario = { hotRequest: request };
+    return use ? hotKeyPage(use) : { kind: "load", id: step, scenario, requests, story };
+  });
 }
 
 function hotKeyPage(use: KeyUse): EvidencePage {

@@ -8,6 +8,7 @@ import { tellingSecondOf } from "../../../ui/incident/incident-figure.tsx";
 import type { Track } from "../../../ui/incident/incident-tracks.ts";
 import { useDispatch } from "../state/use-ui.ts";
 import { useWhiteboard } from "../state/whiteboard.ts";
+import { PEAK_PAGE } from "./choose-evidence.ts";
 import type { EvidenceContext, EvidenceView } from "./evidence-view.ts";
 import { IncidentChart } from "./incident-chart.tsx";
 import { incidentLooks } from "./incident-looks.ts";
@@ -55,7 +56,7 @@ export function incidentView(
   const { played = { kind: "unfinished" }, tracks = [] } = simulation ?? {};
   if ("kind" in played)
     return {
-      ...loadView(context, {}),
+      ...loadView(context, PEAK_PAGE),
       tone: undefined,
       title: "The incident cannot run",
       sentence: obstacleSentence(played),

@@ -22,7 +22,7 @@ export function hotKeyView(
   use: KeyUse,
 ): EvidenceView {
   const { box, data, perSecond, limit } = inOwnWords(blueprint, use).params;
-  const key = keysOf(blueprint, use.hotKey).join(" and ") || "key";
+  const [key = "key"] = keysOf(blueprint, use.hotKey);
   const calls = use.rule === "hot-key-reads" ? "Reads" : "Writes";
   const hops = blueprint.route(use.hotKey.request)?.hops ?? [];
   const tone = perSecond <= limit ? "good" : finding ? "bad" : "warn";
@@ -47,8 +47,9 @@ export function hotKeyView(
         format={(it) => amountText(it)}
         limit={`Limit for one key: ${amountText(limit)}`}
       >
-        {tone !== "good" && withCode(statementOf(inOwnWords(blueprint, use)))} One key lives on one
-        shard of {box}, so more shards do not raise this limit.
+        {use.rule === "hot-row-locked" && withCode(statementOf(inOwnWords(blueprint, use)))} This is
+        the traffic of one key while it is hot, not the usual peak. One key lives on one shard of{" "}
+        {box}, so more shards do not raise the limit.
       </Bars>
     ),
   };
@@ -88,10 +89,9 @@ export function latencyView(
 
 /** The monthly bill by box. A budget covers only the machines. */
 export function costView(context: EvidenceContext): EvidenceView {
-  const {
-    calculation: { blueprint, costs, budget },
-    finding,
-  } = context;
+  const { calculation, finding } = context;
+  const { blueprint, costs } = calculation;
+  const budget = finding?.rule === "too-expensive" ? undefined : calculation.budget;
   const bills = [...costs].map(([box, { machines, data }]) => ({
     label: box.name,
     amount: budget ? machines : machines + data,

@@ -18,21 +18,16 @@ import {
 import { shownVerdict, sizeText } from "../board/box-look.ts";
 import { Bars } from "./bars.tsx";
 import { BoxSizing } from "./box-sizing.tsx";
+import type { LoadPage } from "./choose-evidence.ts";
 import type { EvidenceContext, EvidenceView } from "./evidence-view.ts";
-import { labelOf } from "./path-view.tsx";
+import { hopText, labelOf } from "./path-view.tsx";
 import { looksIn } from "./scenario-looks.ts";
 
 /** The load by request on the selected box, or else on the finding's box, or else on the busiest box of these requests. */
-export function loadView(
-  context: EvidenceContext,
-  scenario: Scenario,
-  requests?: readonly string[],
-): EvidenceView {
-  const {
-    whiteboard: { ui, run },
-    calculation,
-    finding,
-  } = context;
+export function loadView(context: EvidenceContext, page: LoadPage): EvidenceView {
+  const { scenario, requests } = page;
+  const { whiteboard, calculation, finding } = context;
+  const { ui, run } = whiteboard;
   const { blueprint } = calculation;
   const { uses } = playScenario(calculation, scenario);
   const hops = requests?.flatMap((id) => blueprint.route(id)?.hops ?? []) ?? blueprint.hops;
@@ -41,18 +36,15 @@ export function loadView(
   const box = blueprint.design.boxes.find((it) => it.name === name);
   const looks = looksIn(context, scenario, name);
   if (box === undefined)
-    return {
-      ...looks,
-      title: "No load yet",
-      sentence: "Trace a request to see its load.",
-      body: null,
-    };
+    return { ...looks, title: "No load yet", sentence: "", body: <p>First trace a request.</p> };
 
   const verdict = shownVerdict(run?.report.design, box.name);
-  const state = verdict?.use === undefined ? undefined : uses.find((it) => it.box === box);
+  const own = finding?.box === box.name ? finding : undefined;
+  const isLost = own?.check === "machine";
+  const state =
+    isLost || verdict?.use === undefined ? undefined : uses.find((it) => it.box === box);
   const { share = 0, isOnOneShard = false } = state?.use ?? {};
   const { fullness = 0 } = verdict ?? {};
-  const own = finding?.box === box.name ? finding : undefined;
   // A gauge shows the higher of load and storage, and the tray must agree with the gauge.
   const isAboutStorage = state !== undefined && fullness > share && share <= 1;
   const subject = isOnOneShard ? `The busiest shard of ${name}` : name;
@@ -61,18 +53,16 @@ export function loadView(
     : `The load on ${name}.`;
   if (isAboutStorage) figure = `${name} is ${percent(fullness)} full.`;
   if (own && share <= 1) figure = statementOf(inOwnWords(blueprint, own));
-  const { story = "" } =
-    blueprint.task.hotKeys.find((it) => it.request === scenario.hotRequest) ?? {};
+  const hotKey = blueprint.task.hotKeys.find((it) => it.request === scenario.hotRequest);
   const isWithin = state !== undefined && finding === undefined && Math.max(share, fullness) <= 1;
   return {
     ...looks,
     tone: own && !own.isQuestion ? "bad" : share > 1 ? "warn" : isWithin ? "good" : undefined,
-    title: own?.check === "machine" ? "Single point of failure" : nameOf(scenario, share > 1),
-    sentence: `${story} ${figure}`,
-    body:
-      isAboutStorage && own?.check !== "machine"
-        ? storageBars(context, box, fullness)
-        : loadBars(context, box, state ? scenario : {}, state),
+    title: isLost ? "Single point of failure" : nameOf(scenario, share > 1),
+    sentence: `${page.story ?? hotKey?.story ?? ""} ${figure}`,
+    body: isAboutStorage
+      ? storageBars(context, box, fullness)
+      : loadBars(context, box, state ? scenario : {}, state),
   };
 }
 
@@ -90,13 +80,17 @@ function loadBars(
     share: share * (state?.use.share ?? 1),
     amount,
   }));
-  const terms = sources.filter(({ route }) => route === largest.route).map((it) => it.arithmetic());
   const format = (amount: number, share: number): string =>
     amountText(amount, largest.resource) + (state ? ` · ${percent(share)}` : "");
+  const limit = state && `Capacity of ${sizeText(box, state.size)}`;
+  const capacity = sum(sources.map(({ amount }) => amount)) / (state?.use.share ?? 0);
   return (
-    <Bars bars={bars} format={format} limit={state && `Capacity of ${sizeText(box, state.size)}`}>
-      {terms.length <= 2 && `${labelOf(largest.route)}: ${terms.join(", plus ")}. `}
-      {machineLimit(box, largest.resource)} <BoxSizing key={box.name} box={box} />
+    <Bars bars={bars} format={format} limit={limit}>
+      {largest.hop && `Largest step (${hopText(largest.hop)}): ${largest.arithmetic()}. `}
+      {machineLimit(box, largest.resource)}
+      {capacity < Infinity &&
+        ` With this mix of requests, the box is full at ${amountText(capacity, largest.resource)}.`}{" "}
+      <BoxSizing key={box.name} box={box} />
     </Bars>
   );
 }

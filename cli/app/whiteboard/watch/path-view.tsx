@@ -20,11 +20,17 @@ export function pathView(
   challenge: ChallengeVerdict | undefined,
 ): EvidenceView {
   const { hops } = route;
-  const marked = finding ? hopsOf(finding, hops) : [];
-  const tone = finding?.isQuestion === true ? "warn" : "bad";
-  const said = finding ?? challenge?.reasons[0];
   const isPassed = challenge?.state === "passed";
-  const steps = hops.map((hop, at) => (
+  const marked = finding
+    ? hopsOf(finding, hops)
+    : hops.filter(({ verb }) => isPassed && verb === "push");
+  const tone = finding === undefined ? "good" : finding.isQuestion === true ? "warn" : "bad";
+  const said = finding ?? challenge?.reasons[0];
+  // A hop that only forwards the request is left to the board.
+  const shown = hops.filter(
+    (hop) => hop.verb !== "pass" || marked.includes(hop) || !hops.some((it) => it.parent === hop),
+  );
+  const steps = shown.map((hop, at) => (
     <li
       key={at}
       data-tone={marked.includes(hop) ? tone : undefined}
@@ -47,15 +53,15 @@ export function pathView(
         {hops.length === 0 ? "Not traced yet" : "A step is missing"}
       </li>
     );
-    steps.splice(lacksStep?.before ? hops.indexOf(lacksStep.before) : hops.length, 0, gap);
+    steps.splice(lacksStep?.before ? shown.indexOf(lacksStep.before) : hops.length, 0, gap);
   }
   return {
     ...pathLooks(whiteboard, hops, marked, tone),
-    tone: finding ? tone : isPassed ? "good" : undefined,
+    tone: finding || isPassed ? tone : undefined,
     title: labelOf(route),
     sentence: said
       ? statementOf(inOwnWords(calculation.blueprint, said))
-      : "kata followed these steps.",
+      : `kata followed these steps${isPassed ? ", and nothing broke" : ""}.`,
     body: <ol className="evidence-path">{steps}</ol>,
   };
 }

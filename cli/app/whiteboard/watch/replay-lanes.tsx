@@ -29,18 +29,21 @@ export function ReplayLanes({
     if (grid && at < last) grid.scrollLeft = offsetLeft + 2 * offsetWidth - grid.clientWidth;
   }, [at, last]);
 
+  // Add a column of initial values if the first step changes any of them.
+  const showsStart = stored.some(({ start }, index) => start !== steps[0]?.values[index]);
+  const firstTime = showsStart ? 3 : 2;
   const tapeTrack = (index: number): number => 3 + index;
   const laneTrack = (lane: number): number => (lane === 0 ? 1 : tapeTrack(stored.length) + lane);
   const later = lanes.length > 1 ? ` var(--gap) repeat(${lanes.length - 1}, auto)` : "";
   const template = {
     "--tracks": `auto var(--gap) ${"auto ".repeat(stored.length)}${later}`,
-    "--steps": steps.length,
+    "--steps": steps.length + Number(showsStart),
     "--values": stored.length,
   };
   const actors = new Set(steps.map(actorOf));
   return (
     <div className="replay-lanes" style={template as CSSProperties}>
-      <i ref={current} className="replay-now" style={place("1 / -1", at + 2)} />
+      <i ref={current} className="replay-now" style={place("1 / -1", firstTime + at)} />
       {lanes.map((title, lane) => (
         <Fragment key={lane}>
           <b className="replay-name" data-lane={lane} style={place(laneTrack(lane), 1)}>
@@ -50,7 +53,7 @@ export function ReplayLanes({
           <i className="replay-line" style={place(laneTrack(lane), "2 / -1")} />
         </Fragment>
       ))}
-      {stored.map(({ box, data }, index) => {
+      {stored.map(({ box, data, start }, index) => {
         const { kind = "sql" } = findBox(board, box) ?? {};
         return (
           <div key={index} className={`replay-group ${FAMILY_OF_KIND[kind]}`} aria-hidden="true">
@@ -59,11 +62,16 @@ export function ReplayLanes({
               <span translate="no">{data || box}</span>
             </b>
             <i className="replay-tape" style={place(tapeTrack(index), "2 / -1")} />
+            {showsStart && (
+              <span className="replay-cell soft" style={place(tapeTrack(index), 2)}>
+                {start}
+              </span>
+            )}
           </div>
         );
       })}
       {steps.map((step, index) => {
-        const [track, time] = [laneTrack(step.lane), index + 2];
+        const [track, time] = [laneTrack(step.lane), firstTime + index];
         const cells = cellsAt(replay, index);
         return (
           <div key={index} className="replay-group" data-lane={step.lane} data-ahead={index > at}>
@@ -86,7 +94,7 @@ export function ReplayLanes({
               const tape = tapeTrack(nth);
               const between = `${Math.min(track, tape) + 1} / ${Math.max(track, tape)}`;
               // With several stored values, show only the first cell and accessed or marked cells, to limit clutter.
-              if (stored.length > 1 && index > 0 && !access && !tone) return undefined;
+              if (stored.length > 1 && time > 2 && !access && !tone) return undefined;
               return (
                 <Fragment key={nth}>
                   {access && (

@@ -21,14 +21,13 @@ export function replayView(
   const replay = inOwnNames(run, calculation.blueprint);
   const { at, last } = player;
   const blocking = blockingStep(replay);
-  const outcome = blocking ? [blocking, replay.end] : [replay.end];
-  const told = at < last ? replay.steps.slice(at, at + 1) : outcome;
+  const told = (at < last ? replay.steps[at] : blocking) ?? replay.end;
   const assumedLines = finding?.assumes?.steps.map(({ line }) => line) ?? [];
   return {
     ...replayLooks(whiteboard, replay, at),
     tone: at < last ? undefined : blocking ? "good" : "bad",
     title: at < last ? `Step ${at + 1} of ${last + 1}` : outcomeName(replay, finding),
-    sentence: told.map((it) => statementOf(it)).join(" "),
+    sentence: statementOf(told),
     body: <ReplayLanes replay={replay} player={player} assumedLines={assumedLines} />,
   };
 }

@@ -22,13 +22,21 @@ const OUTCOMES: Readonly<Partial<Record<Diagnostic["rule"], string>>> = {
   "replay-acted-on-nothing": "Published before commit",
   "replay-write-kept": "No conflict",
   "replay-happened-once": "The duplicate is blocked",
-  "replay-work-finished": "Recovered",
+  "replay-work-finished": "The work survives the crash",
   "replay-nothing-half-done": "All or nothing",
+};
+
+/** What happens to the second write, by the guards that refuse it. Other guards only make it go second. */
+const REFUSALS: Readonly<Record<string, string>> = {
+  state: "changes 0 rows",
+  version: "changes 0 rows",
+  unique: "duplicate key",
 };
 
 export function outcomeName(replay: Replay, finding: Diagnostic | undefined): string {
   const step = blockingStep(replay);
-  if (step?.rule === "replay-write-blocked") return `${letterOf(step.lane)}'s write is blocked`;
+  if (step?.rule === "replay-write-blocked" && step.params.guard in REFUSALS)
+    return `${letterOf(step.lane)}'s write is blocked`;
   return (finding && OUTCOMES[finding.rule]) ?? OUTCOMES[replay.end.rule] ?? "Lost work";
 }
 
@@ -51,7 +59,6 @@ export function inOwnNames(replay: Replay, blueprint: Calculation["blueprint"]):
 
 const ACTIONS: Readonly<Partial<Record<Diagnostic["rule"], string>>> = {
   "replay-acknowledges": "acknowledges",
-  "replay-calls": "calls",
   "replay-crashes": "crashes",
   "replay-crashes-unanswered": "crashes",
   "replay-drops-duplicate": "skips the work",
@@ -66,12 +73,10 @@ const ACTIONS: Readonly<Partial<Record<Diagnostic["rule"], string>>> = {
   "replay-resends": "tries again",
   "replay-retry-refused": "is refused",
   "replay-runs-again": "runs again",
-  "replay-sends": "sends",
   "replay-takes": "takes the row",
-  "replay-write-blocked": "write rejected",
   "replay-waits": "waits",
   "replay-picks-other-id": "picks another ID",
-  "replay-finds-key": "sees a duplicate",
+  "replay-finds-key": "gets the first result",
   "replay-finds-work": "finds the work",
 };
 
@@ -89,6 +94,12 @@ export function actionOf(step: ReplayStep): string {
       const [first, ...others] = step.params.data;
       return others.length === 0 ? `writes ${first}` : `writes ${first} +${others.length}`;
     }
+    case "replay-calls":
+      return `calls ${step.params.to}`;
+    case "replay-sends":
+      return `sends to ${step.params.to}`;
+    case "replay-write-blocked":
+      return REFUSALS[step.params.guard] ?? "sees the change";
     case "replay-deletes":
       return `deletes ${step.params.data}`;
     case "replay-works":

@@ -34,9 +34,7 @@ interface Shown {
 }
 
 export interface Evidence {
-  readonly canvas: Pick<EvidenceView, "boxes" | "arrows" | "focus"> & {
-    readonly children?: ReactNode;
-  };
+  readonly canvas: Pick<EvidenceView, "boxes" | "arrows" | "focus"> & { children?: ReactNode };
   readonly tray: ReactNode;
   /** The blocked run on show. */
   readonly blocked?: BlockedRun | undefined;
@@ -73,9 +71,7 @@ export function useEvidence({ isExperiment = false, ...shown }: Shown): Evidence
       case "incident":
         return incidentView(context, incident, player);
       case "load":
-        return isExperiment
-          ? experimentView(context, turnTo)
-          : loadView(context, page.scenario, page.requests);
+        return isExperiment ? experimentView(context, turnTo) : loadView(context, page);
       case "hotKey":
         return hotKeyView(context, page.use);
       case "latency":
@@ -141,6 +137,8 @@ function usePage(
   const [page = PEAK_PAGE] = pages.toSorted((a, b) => likeness(b) - likeness(a));
   const turnTo = (next: EvidencePage): void =>
     setLastShown({ ...lastShown, [challenge]: traitsOf(next, finding) });
-  if (finding !== undefined && traitsOf(page, finding).join() !== wanted.join()) turnTo(page);
+  // Without a challenge, a page that is gone is forgotten, so that an experiment reopens at its controls.
+  const isRemembered = finding !== undefined || challenge === "";
+  if (isRemembered && traitsOf(page, finding).join() !== wanted.join()) turnTo(page);
   return [page, turnTo];
 }
