@@ -7,17 +7,17 @@ import { findBox, readBoard } from "./read-board.ts";
 import type { PlainArrow } from "./sketch.ts";
 
 /**
- * Removes the drawn arrows that lost all their steps in an edit. If the edit put a proxy, such as a load balancer,
- * between two boxes, their remaining direct steps go through the proxy too.
+ * Removes the drawn arrows that lost all their steps in an edit. If the edit put a load balancer
+ * between two boxes, their remaining direct steps go through the balancer too.
  */
 export function dropAbandonedArrows(before: string, after: string): string {
   const [old, now] = [usedIn(before), usedIn(after)];
   let result = after;
-  for (const { from: proxy, to } of lostOf(now, old)) {
-    if (findBox(readBoard(after), proxy)?.capacity.role !== "proxy") continue;
+  for (const { from: balancer, to } of lostOf(now, old)) {
+    if (findBox(readBoard(after), balancer)?.kind !== "balancer") continue;
     for (const direct of old)
-      if (direct.to === to && now.some((it) => it.from === direct.from && it.to === proxy))
-        result = insertBox(result, direct, proxy, TYPED);
+      if (direct.to === to && now.some((it) => it.from === direct.from && it.to === balancer))
+        result = insertBox(result, direct, balancer, TYPED);
   }
   return lostOf(old, now).reduce(withoutSketched, result);
 }

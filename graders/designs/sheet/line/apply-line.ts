@@ -6,7 +6,7 @@ import { isAccess, needsOperation, operationsAt, typedSteps } from "../drawing/t
 import { rowsIn } from "../edit/board-contents.ts";
 import { addBox, nameProblem } from "../edit/edit-boxes.ts";
 import { changeStep, removeStep } from "../edit/edit-steps.ts";
-import { dropAbandonedArrows } from "../edit/keep-drawing.ts";
+import { dropAbandonedArrows } from "../edit/abandoned-arrows.ts";
 import { diagramNow, readBoard, type Step } from "../edit/read-board.ts";
 import { findPhrases } from "../phrases/find-phrases.ts";
 import { setHeld } from "../trace/edit-calls.ts";
