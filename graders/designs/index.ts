@@ -21,12 +21,7 @@ export { add, sum } from "./quantity/score.ts";
 
 export { amountsOf } from "./task/amounts.ts";
 export { assumptionValues, type Overrides } from "./task/assumption-values.ts";
-export {
-  type AttributeName,
-  ATTRIBUTES,
-  type Choices,
-  isAttributeName,
-} from "./task/attributes.ts";
+export { type AttributeName, ATTRIBUTES } from "./task/attributes.ts";
 export { attributeOf, SOMETHING_ELSE, STAND_IN, STEP_PICK } from "./task/further-attributes.ts";
 export { BOX_KINDS, type BoxKind, CAPACITIES, INTERNET_MS, PRICES } from "./task/capacities.ts";
 export type { DesignTask } from "./task/design-parts.ts";
@@ -74,7 +69,6 @@ export { demandsOf } from "./render/demands.ts";
 export { coreOperations, operationList } from "./sheet/api/asked-operations.ts";
 export { operationText, withOperationText } from "./sheet/edit/edit-operation.ts";
 export { readSignatures } from "./sheet/api/read-signatures.ts";
-export { attributeProblem } from "./sheet/drawing/attribute-problem.ts";
 export { decodeWorksheet } from "./sheet/document/decode-worksheet.ts";
 export { PAGE_MARK } from "./sheet/document/page-mark.ts";
 export { parseWorksheet, type Worksheet } from "./sheet/document/parse-worksheet.ts";
@@ -88,12 +82,11 @@ export {
 } from "./sheet/document/slots.ts";
 export { tidyLines } from "./sheet/document/split-blocks.ts";
 export { guessKind, kindToOffer } from "./sheet/drawing/guess-kind.ts";
-export { stepsBetween } from "./sheet/drawing/propose/guess-steps.ts";
 export type { BoxColumn } from "./sheet/drawing/read-boxes.ts";
 export { isPolicyLine, parsePolicy } from "./sheet/drawing/read-policy.ts";
 export type { Frame } from "./sheet/drawing/read-sequence.ts";
-export { type MessagePart, parseMessage, printMessage } from "./sheet/drawing/step-label.ts";
 export { phraseWith, printPhrases, stepPhrase, techniqueOf } from "./sheet/drawing/print-phrase.ts";
+export { parseMessage } from "./sheet/drawing/step-label.ts";
 export { type TypedStep, typedSteps } from "./sheet/drawing/typed-steps.ts";
 export { addTypedData } from "./sheet/edit/add-typed-data.ts";
 export { plainArrowsOf, rowsIn } from "./sheet/edit/board-contents.ts";
@@ -124,14 +117,7 @@ export {
   setTick,
 } from "./sheet/edit/edit-lines.ts";
 export { policyOf, setPolicy, writtenPolicy } from "./sheet/edit/edit-policy.ts";
-export {
-  addJob,
-  addStep,
-  changeStep,
-  nameJob,
-  removeJob,
-  setDiagramText,
-} from "./sheet/edit/edit-steps.ts";
+export { addJob, addStep, nameJob, removeJob, setDiagramText } from "./sheet/edit/edit-steps.ts";
 export type { Point, Positions } from "./sheet/edit/positions.ts";
 export { isArranged, readPositions, writePositions } from "./sheet/edit/positions.ts";
 export {
@@ -153,9 +139,7 @@ export { dataName } from "./text/data-name.ts";
 export { tickAnswer } from "./sheet/edit/tick-answer.ts";
 export { keyText } from "./sheet/tables/answer-lines.ts";
 export { inferredSteps } from "./sheet/trace/calls.ts";
-export { callersOf, setCaller, writeToRelay } from "./sheet/trace/change-caller.ts";
-export { canHold, replyBefore, setHeld, setReplyFirst } from "./sheet/trace/edit-calls.ts";
-export { branchOf, canSet, setBranch, setMiss, setTimer } from "./sheet/trace/edit-frames.ts";
+export { writeToRelay } from "./sheet/trace/change-caller.ts";
 export * from "./sheet/line/index.ts";
 export { cacheReads } from "./sheet/trace/cache-reads.ts";
 export { clicksInFront } from "./sheet/trace/copy-first.ts";
@@ -164,7 +148,6 @@ export { canSwap, swapSteps } from "./sheet/trace/move-step.ts";
 export { removeTraced } from "./sheet/trace/remove-traced.ts";
 export { takeWay } from "./sheet/trace/take-way.ts";
 export type { Access, Click, TracePlace, Way } from "./sheet/trace/way.ts";
-export { isBesidePrevious, repeatOf, setRepeat, toggleParallel } from "./sheet/trace/wrap-steps.ts";
 
 export { boxesToSize } from "./calculate/boxes-to-size.ts";
 export { type BoxUse, calculate, type Calculation } from "./calculate/calculation.ts";

@@ -27,6 +27,34 @@ function openTrace(draw = drawn, slug = "url-shortener"): () => string {
   return saved;
 }
 
+function say(line: string): void {
+  fill(/^(?:Step|New step)$/, line);
+  press("Enter");
+}
+
+test("a step is typed, and completed from the phrases and a new column, in one undo step", () => {
+  const saved = openTrace();
+  click("Type a step");
+  say("write urls");
+  const before = saved();
+  click(/^Step 1 API → DB/);
+  expect(document.querySelector("[role=option]")).toBeNull();
+  fill("Step", "conditional write");
+  expect(document.querySelector("[role=option][aria-selected=true]")).toBeNull();
+  press("Enter");
+  expect(saved()).toBe(before);
+  press("Tab");
+  click(/New column/);
+  say(screen.getByLabelText<HTMLTextAreaElement>("Step").value.replace("<name>", "owner"));
+  expect(saved()).toContain("API->>DB: write urls [guard=state, column=owner]");
+  expect(saved()).toContain("urls(id pk, owner)");
+  click("Undo");
+  expect(saved()).toBe(before);
+  click(/^Step 1 API → DB/, "Add a step before");
+  say("read urls");
+  expect(saved()).toContain("API->>DB: read urls\n  API->>DB: write urls");
+});
+
 test("a click asks between two ways, and its steps can be changed and deleted", () => {
   const saved = openTrace();
   click("write urls in DB");
@@ -36,7 +64,7 @@ test("a click asks between two ways, and its steps can be changed and deleted", 
   press("b");
   expect(saved()).toContain("Kafka-)Worker: deliver\n  Worker->>DB: write urls");
   click(/^Inferred step +API → Kafka/);
-  click(screen.getByLabelText("Reply first"));
+  say("send after the reply");
   expect(saved()).toContain("API-->>Client: reply\n  API->>Kafka: send");
   click(/^Step 1 Worker → DB/, "Delete this step");
   expect(screen.getByLabelText("Steps").children).toHaveLength(0);
@@ -57,15 +85,15 @@ test("a step takes another caller, and a store can relay", () => {
   click("write urls in DB");
   press("b");
   click(/^Step 1 Worker → DB/);
-  click(within(screen.getByLabelText("Caller")).getByText("API"));
-  expect(screen.getByRole("dialog").textContent).toContain("API → DB");
+  say("API -> DB: write urls");
   expect(saved()).not.toContain("Worker: deliver");
   click(/^Add a request/, "A step that starts at a store", box("Kafka"));
   expect(saved()).toContain("API->>DB: write urls\n  DB-)Kafka: relay\n");
   click(/^Step 2 DB → Kafka/);
-  click(within(screen.getByLabelText("Caller")).getByText("API"));
+  say("API -> Kafka: publish");
   expect(saved()).toContain("API->>DB: write urls\n  API->>Kafka: send\n");
-  click(within(screen.getByLabelText("Caller")).getByText("DB"));
+  click(/^Step 2 API → Kafka/);
+  say("relay");
   expect(saved()).toContain("API->>DB: write urls\n  DB-)Kafka: relay\n");
 });
 
@@ -92,10 +120,9 @@ test("pasted Mermaid is listed, and its steps take a poll and details", () => {
   click("Edit as text");
   fill(/^Mermaid text/, "sequenceDiagram\n  Client->>API: go\n  API->>DB: read urls [fail=skip]");
   click(/^Inferred step +Client → API/);
-  fill(/^Poll every/, "10");
-  click(/^Step 1 API → DB/, "Remove: If this step fails");
-  fill("Add a detail", "route");
-  fill("Which machine or partition gets it", "salted");
+  say("call every 10s");
+  click(/^Step 1 API → DB/);
+  say("read urls [route=salted]");
   expect(saved()).toContain(
     "  loop every 10s\n    Client->>API: go\n    API->>DB: read urls [route=salted]\n  end",
   );
@@ -144,7 +171,7 @@ test("a caller that kata took is dashed", () => {
   click("write urls in DB", "Draw", "Trace");
   expect(screen.getByTitle("kata inferred this caller").textContent).toBe("API");
   click(/^Step 1 API → DB/);
-  click(within(screen.getByLabelText("Caller")).getByText("API"));
+  click("Change boxes", "Save step");
   expect(screen.queryByTitle("kata inferred this caller")).toBeNull();
 });
 

@@ -79,8 +79,7 @@ test(
       .steps()
       .filter({ hasText: text.value("the step {}") })
       .click();
-    const [seconds = "", period = ""] = text.values("type {} beside {}");
-    await page.getByLabel(period).fill(seconds);
+    await page.keyboard.type(`${text.value("type {}, and press Enter")}\n`);
 
     await press("Open {}");
     await expectText(board.cards()).toMatch(/Nothing else broke.*You fixed.*did not check/);

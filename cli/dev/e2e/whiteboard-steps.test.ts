@@ -44,9 +44,9 @@ describe("steps on the whiteboard", IN_BROWSER, () => {
     await board.trace(`read links in ${TAG}`);
     await board.trace(`write clicks in ${TAG}`);
     await board.steps().last().click();
-    await page.getByLabel("Don’t wait").check();
-    await board.field("Batch every").fill("10");
+    await page.keyboard.type("without waiting, every");
     expect(await seriousFaults(page)).toEqual([]);
+    await page.keyboard.type(" 10s\n");
     await board.button(/^Add a request/).click();
     await board.button(/^Delete a link/).click();
     await board.button(`delete links in ${TAG}`).press("Enter");

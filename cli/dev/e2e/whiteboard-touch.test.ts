@@ -93,8 +93,8 @@ describe("the whiteboard on a touch screen", IN_BROWSER, () => {
     await board.stage("Trace").tap();
     await board.box("Gateway").tap();
     await board.steps().tap();
-    await page.getByLabel("Keep open").tap();
-    await board.button("Close").tap();
+    await page.getByRole("combobox", { name: "Step" }).fill("hold");
+    await board.button("Save step").tap();
     await expectText(board.steps()).toBe("Step 1 Client → Gateway hold");
     expect(await unreachableControls(page)).toEqual([]);
     const { x, y } = await middleOf(board.box("Gateway"));

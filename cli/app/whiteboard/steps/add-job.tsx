@@ -1,5 +1,5 @@
 import { type ReactNode, useState } from "react";
-import { addJob, type Diagram, readBoard } from "../../../../graders/designs/index.ts";
+import { addJob, type Diagram, readBoard, type Step } from "../../../../graders/designs/index.ts";
 import { Button } from "../../../ui/parts/button.tsx";
 import { useWhiteboard } from "../state/whiteboard.ts";
 import { dialectOf } from "../text/dialect.ts";
@@ -18,9 +18,9 @@ export function AddJob({ onAdded }: { readonly onAdded: (diagramId: string) => v
   const text = emptyJobIn(sheet.text) ? sheet.text : addJob(sheet.text);
   const diagram = emptyJobIn(text);
   if (subject === undefined || diagram === undefined) return undefined;
-  const close = (isApplied: boolean): void => {
+  const close = (step?: Step): void => {
     setOpen(false);
-    if (isApplied) onAdded(diagram.id);
+    if (step) onAdded(diagram.id);
   };
   return (
     <figure className="step-lines">

@@ -13,13 +13,15 @@ const NOTES: Readonly<Record<LineNote["rule"], (params: LineNote["params"]) => s
   unread: ({ name }) =>
     PLACEHOLDER.test(name)
       ? `Fill in the ${PLACEHOLDER.exec(name)?.[1]}.`
-      : `kata has not understood “${name}”.`,
+      : `kata cannot read “${name}” yet. Pick a suggested phrase, or try other words.`,
   "no-target": () => "Which box gets this step? Start with “Caller -> Target:”.",
   "no-caller": ({ name }) => `Which box calls ${name}? Start with “Caller -> ${name}:”.`,
   impossible: ({ name }) => `“${name}” is not possible between these boxes, or at this position.`,
   comment: ({ name }) => `“${name}” is only a label. kata does not grade it.`,
   removed: ({ name }) => `Removes “${name}”.`,
   joined: ({ name }) => `Moves the step “${name}” into this transaction.`,
+  "no-operation": () => "Say what the step does: read, write, delete, send, call or reply.",
+  "new-hop": ({ name, owner }) => `Adds the step ${owner} → ${name} before it.`,
   "new-box": ({ name }) => `Adds the box ${name}.`,
   "new-data": ({ name, owner }) => `Adds ${name} to ${owner}.`,
   "new-column": ({ name, owner }) => `Adds the column ${name} to ${owner}.`,

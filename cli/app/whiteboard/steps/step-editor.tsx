@@ -6,12 +6,11 @@ import {
   type LinePlace,
   PLACEHOLDER,
   printLine,
+  type Step,
 } from "../../../../graders/designs/index.ts";
 import { Button } from "../../../ui/parts/button.tsx";
 import { keepingPlaces } from "../layout/keep-places.ts";
-import { useDispatch } from "../state/use-ui.ts";
 import { useWhiteboard } from "../state/whiteboard.ts";
-import { callerKey } from "../trace/listed-steps.ts";
 import { LineReading } from "./line-reading.tsx";
 import { StepTools, type StepToolProps } from "./step-tools.tsx";
 
@@ -19,7 +18,8 @@ const MAX_LINE_LENGTH = 600;
 
 interface Props {
   readonly place: LinePlace;
-  readonly onClose: (isApplied: boolean) => void;
+  /** Gets the step if a line was applied. */
+  readonly onClose: (step?: Step) => void;
   readonly onNoPhrase?: ((typed: string) => void) | undefined;
   readonly tools?: StepToolProps;
 }
@@ -27,7 +27,6 @@ interface Props {
 /** Edits or adds a step as one line of text with completion. */
 export function StepEditor({ place, onClose, onNoPhrase, tools }: Props): ReactElement {
   const { sheet, ui } = useWhiteboard();
-  const dispatch = useDispatch();
   const id = useId();
   const field = useRef<HTMLTextAreaElement>(null);
   const { at, diagram, part } = place;
@@ -63,15 +62,14 @@ export function StepEditor({ place, onClose, onNoPhrase, tools }: Props): ReactE
     select(slot ? [slot.index, slot.index + slot[0].length] : [line.length, line.length]);
   };
   const run = (): void => {
-    if (applied === undefined) return onClose(false);
+    if (applied === undefined) return onClose();
     const { result } = applied;
     if (result === undefined) {
       field.current?.focus();
       return setActive(0);
     }
     sheet.edit(keepingPlaces(() => result.text));
-    dispatch.chooseCaller(callerKey(diagram, result.at, result.at.text));
-    onClose(true);
+    onClose(result.at);
   };
   const onKeyDown = (event: KeyboardEvent): void => {
     const { key, shiftKey } = event;
@@ -95,7 +93,7 @@ export function StepEditor({ place, onClose, onNoPhrase, tools }: Props): ReactE
       onKeyDown={(event) => {
         if (event.key !== "Escape") return;
         event.stopPropagation();
-        onClose(false);
+        onClose();
       }}
     >
       <textarea
@@ -146,7 +144,7 @@ export function StepEditor({ place, onClose, onNoPhrase, tools }: Props): ReactE
         <Button variant="primary" aria-disabled={applied && !applied.result} onClick={run}>
           {ui.stage === "trace" ? "Save step" : "Run it"}
         </Button>
-        <Button onClick={() => onClose(false)}>Cancel</Button>
+        <Button onClick={() => onClose()}>Cancel</Button>
       </footer>
       {tools && typeof at !== "number" && (
         <StepTools {...tools} place={place} step={at} onEnds={() => showEnds(at.from, at.to)} />

@@ -10,7 +10,6 @@ import {
 import { useWhiteboard } from "../state/whiteboard.ts";
 import { dialectOf } from "../text/dialect.ts";
 import { unescaped } from "../text/edit-message.ts";
-import { labelOf } from "../trace/requests.ts";
 import { StepEditor } from "./step-editor.tsx";
 
 /** A highlight on the step at a line of the sheet. */
@@ -35,8 +34,7 @@ const MAX_UNFOLDED_STEPS = 4;
 
 /** A request's steps as lines of text. A click on a line edits it. */
 export function StepLines({ diagram, marks, editing, onEditing, onNoPhrase }: Props): ReactNode {
-  const whiteboard = useWhiteboard();
-  const { sheet, board, subject } = whiteboard;
+  const { sheet, board, subject } = useWhiteboard();
   const [showsAll, setShowsAll] = useState(false);
   const [insertAt, setInsertAt] = useState<number>();
   const list = useRef<HTMLElement>(null);
@@ -120,7 +118,7 @@ export function StepLines({ diagram, marks, editing, onEditing, onNoPhrase }: Pr
     );
   return (
     <figure ref={list} className="step-lines" tabIndex={-1}>
-      <figcaption>{labelOf(whiteboard, diagram)}</figcaption>
+      <figcaption>{subject.task.requests[diagram.id]?.label ?? diagram.name}</figcaption>
       <ol>{items}</ol>
       {editing === undefined && (
         <div className="step-tools">

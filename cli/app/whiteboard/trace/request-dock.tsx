@@ -11,12 +11,13 @@ import { NewRowCard } from "./new-row-card.tsx";
 import { OperationField } from "./operation-field.tsx";
 import { useWithholdingSession } from "../interview/use-round.ts";
 import { gistOf, goalsOf, labelOf, orderedDiagrams, taskOf } from "./requests.ts";
+import { StepCard } from "./step-card.tsx";
 import { TextCard } from "./text-card.tsx";
 import { TraceCard } from "./trace-card.tsx";
 import type { Tracer } from "./use-tracer.ts";
 import { WorkCard } from "./work-card.tsx";
 
-export type Panel = "task" | "text" | "job" | "add" | "data" | "work";
+export type Panel = "task" | "step" | "text" | "job" | "add" | "data" | "work";
 
 interface Props {
   readonly diagram: Diagram;
@@ -69,6 +70,7 @@ export function RequestDock(props: Props): ReactElement {
         {task !== undefined && task !== gist && opener("task", "Whole task")}
         {Object.keys(work).length > 0 && opener("work", "Heavy work")}
         {diagram.isJob && opener("job", "Job")}
+        {opener("step", "Type a step")}
         {opener("text", <Icon name="katas" />, "Edit as text")}
       </div>
       <div className="request-line">
@@ -114,6 +116,7 @@ export function RequestDock(props: Props): ReactElement {
         </TraceCard>
       )}
       {panel === "work" && <WorkCard work={work} onClick={tracer.click} onClose={close} />}
+      {panel === "step" && <StepCard diagram={diagram} onClose={close} />}
       {panel === "text" && <TextCard diagram={diagram} onClose={close} />}
       {panel === "job" && diagram.isJob && <JobCard job={diagram} onClose={close} />}
       {panel === "data" && <NewRowCard onClose={close} />}

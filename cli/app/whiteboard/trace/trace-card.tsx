@@ -1,4 +1,4 @@
-import { type ReactElement, type ReactNode, useEffect, useId, useRef } from "react";
+import { type ReactElement, type ReactNode, useEffect, useId, useRef, useState } from "react";
 import { IconButton } from "../../controls/icon.tsx";
 import { Anchored } from "../canvas/anchored.tsx";
 import type { Place } from "../canvas/place.ts";
@@ -15,8 +15,9 @@ interface Props {
 export function TraceCard({ at, title, isWide, onClose, children }: Props): ReactElement {
   const id = useId();
   const body = useRef<HTMLDivElement>(null);
+  // Read while rendering, since a child may take the focus before this effect runs.
+  const [opener] = useState(document.activeElement);
   useEffect(() => {
-    const opener = document.activeElement;
     const card = body.current;
     const canvas = card?.closest<HTMLElement>(".canvas");
     const first = card?.querySelector<HTMLElement>("[data-first]") ?? card;
@@ -27,7 +28,7 @@ export function TraceCard({ at, title, isWide, onClose, children }: Props): Reac
       const nextFocus = opener instanceof HTMLElement && opener.isConnected ? opener : canvas;
       nextFocus?.focus({ preventScroll: true });
     };
-  }, []);
+  }, [opener]);
   return (
     <Anchored
       at={at}

@@ -14,7 +14,7 @@ import { listSteps } from "./listed-steps.ts";
 import { type Panel, RequestDock } from "./request-dock.tsx";
 import { orderedDiagrams, untracedRequests } from "./requests.ts";
 import { RowButtons } from "./row-buttons.tsx";
-import { StepMenu } from "./step-menu.tsx";
+import { StepCard } from "./step-card.tsx";
 import { StepStrip } from "./step-strip.tsx";
 import { StoreCard } from "./store-card.tsx";
 import { traceArrows } from "./trace-arrows.ts";
@@ -109,8 +109,8 @@ function Tracing({ diagram }: { readonly diagram: Diagram }): ReactElement {
       {asked && !isChoosing && (
         <StoreCard key={asked.box} name={asked.box} diagram={diagram} tracer={tracer} />
       )}
-      {subject && selected && asked === undefined && (
-        <StepMenu task={subject.task} diagram={diagram} step={selected.step} />
+      {selected && asked === undefined && (
+        <StepCard key={selected.index} diagram={diagram} step={selected.step} onClose={dismiss} />
       )}
       {(next || !isReviewLocked) && (
         <NextButton onClick={goOn}>

@@ -38,6 +38,10 @@ test.each([
   ["deliver, ack before processing", "deliver [ack=before]"],
   ["call with a timeout of 3s [] the rules", "call [timeout=3s] the rules"],
   ["write seats with a lock [ttl=1m] + outbox", "write seats [guard=lock, ttl=1m] + outbox"],
+  [
+    "write seats [ttl=1m] + update orders with a lock + outbox",
+    "write seats [ttl=1m] + write orders [mode=update, guard=lock] + outbox",
+  ],
   ["write seats [] with a lock", "write seats [] with a lock"],
   ["ack after processing", "[ack=after]"],
 ])("%s is stored as %s", (label, notation) => {

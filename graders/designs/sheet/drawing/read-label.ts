@@ -26,7 +26,8 @@ export function readLabel(
   const fits = isPlainCall || callsTarget(call, words) || steps?.[0]?.operation !== undefined;
   if (!fits) return parseNotation(call.text);
   const takesFreeText = !needsOperation(call) || call.arrow === "dotted";
-  if (!takesFreeText || isInForce({ sinceEdition: 4 }, edition)) return message;
+  const readsComment = message.comment !== parseNotation(call.text).comment;
+  if (!(takesFreeText || readsComment) || isInForce({ sinceEdition: 4 }, edition)) return message;
   remarks.push({
     line: call.line,
     rule: "phrase-not-read",

@@ -42,7 +42,7 @@ const LOOSE_BRACKETS = /^([^[]*?)[([]([^()[\]=:]+[=:][^()[\]]+)[)\]](?![^+]*\[)/
 
 /** Parses a message in either form. `printMessage` writes brackets, so every edit stores what a phrase has said. */
 export const parseMessage: (text: string) => ParsedMessage = memoized((text): ParsedMessage => {
-  const written = parseNotation(text);
+  const written = withLaterPhrases(parseNotation(text));
   const hasBrackets = text.includes("[");
   const steps = readPhrases(hasBrackets ? written.parts.map((it) => it.words).join(" + ") : text);
   if (steps === undefined || (hasBrackets && steps.length !== written.parts.length)) return written;
@@ -52,6 +52,14 @@ export const parseMessage: (text: string) => ParsedMessage = memoized((text): Pa
   });
   return { parts, comment: written.comment, isPhrase: true };
 });
+
+/** Reads `+ update seats with a lock` after brackets as further parts instead of a comment. */
+function withLaterPhrases(message: ParsedMessage): ParsedMessage {
+  const later = message.comment.startsWith("+") && parseMessage(message.comment.slice(1));
+  if (!later || !later.isPhrase) return message;
+  const parts = [...message.parts, ...later.parts];
+  return parts.some(({ words }) => words === "") ? message : { ...later, parts };
+}
 
 /** Parses a message, and takes any phrase for free text. */
 export const parseNotation: (text: string) => ParsedMessage = memoized((written) => {

@@ -4,6 +4,7 @@ import { takeClauses } from "../drawing/print-phrase.ts";
 import { parseMessage, printMessage } from "../drawing/step-label.ts";
 import { isAccess, needsOperation, operationsAt, typedSteps } from "../drawing/typed-steps.ts";
 import { rowsIn } from "../edit/board-contents.ts";
+import { isStore } from "../edit/box-roles.ts";
 import { addBox, nameProblem } from "../edit/edit-boxes.ts";
 import { changeStep, removeStep } from "../edit/edit-steps.ts";
 import { dropAbandonedArrows } from "../edit/abandoned-arrows.ts";
@@ -11,7 +12,7 @@ import { diagramNow, readBoard, type Step } from "../edit/read-board.ts";
 import { findPhrases } from "../phrases/find-phrases.ts";
 import { setHeld } from "../trace/edit-calls.ts";
 import { addColumn, addParameter, storedIds } from "./own-names.ts";
-import { boxNamed, placeStep, targetsOf } from "./place-step.ts";
+import { boxNamed, placeStep, reachCaller, targetsOf } from "./place-step.ts";
 import { readLine, type TypedLine } from "./read-line.ts";
 import { lineOf, type LinePlace, printLine } from "./step-line.ts";
 import { setTiming, TIMING, timingOf } from "./timing.ts";
@@ -26,6 +27,8 @@ export interface LineNote {
     | "comment"
     | "removed"
     | "joined"
+    | "no-operation"
+    | "new-hop"
     | "new-box"
     | "new-data"
     | "new-column"
@@ -60,10 +63,23 @@ export function applyLine(typed: string, start: LinePlace): AppliedLine {
       ? { ...start, text, diagram: diagramNow(text, start.diagram) }
       : placeIn(text, start, start.diagram.steps.indexOf(start.at));
   const [target, ...others] = targetsOf(line, place);
+  if (
+    typeof place.at === "number" &&
+    unread === "" &&
+    line.parts[0]?.verb === "" &&
+    (line.to === undefined || (target && isStore(target)))
+  )
+    return refusal("no-operation", "");
   if (target === undefined || others.length > 0) return refusal("no-target", "");
   const placed = placeStep(line, place, target);
   if (placed === undefined || placed.index < 0) return refusal("no-caller", target.name);
-  let result = withJoinedWrites(line, placeIn(placed.text, place, placed.index), notes);
+  const reached = line.from === undefined ? placed : reachCaller(placed, place);
+  let result = placeIn(reached.text, place, reached.index);
+  const hopCount =
+    result.diagram.steps.length - place.diagram.steps.length - Number(typeof place.at === "number");
+  for (const { from, to } of result.diagram.steps.slice(reached.index - hopCount, reached.index))
+    notes.push({ rule: "new-hop", params: { name: to, owner: from } });
+  result = withJoinedWrites(line, result, notes);
   const labeled = withLabel(line, result, unread);
   if (labeled === undefined)
     return unread ? refusal("unread", unread) : refusal("impossible", printLine(line));
@@ -85,25 +101,7 @@ export function applyLine(typed: string, start: LinePlace): AppliedLine {
   }
   const comment = line.comment ?? (start.dialect.parse(unread) && unread);
   if (comment) notes.push({ rule: "comment", params: { name: comment } });
-  for (const { verb, data } of line.parts)
-    if (
-      isAccess(verb) &&
-      [start, result]
-        .map((it) => rowsIn(readBoard(it.text), target.name, it.dialect).includes(data))
-        .indexOf(true) === 1 &&
-      !old.parts.some((it) => it.data === data && line.to === undefined)
-    )
-      notes.push({ rule: "new-data", params: { name: data, owner: target.name } });
-  const kept = printLine(lineOf(result));
-  const clauses = [
-    ...old.parts.flatMap((it) =>
-      takeClauses(new Map([...it.attributes].filter(([name]) => name !== "mode"))),
-    ),
-    ...takeClauses(new Map(old.timing), TIMING),
-  ];
-  for (const name of clauses)
-    if (printLine(old).includes(name) && !kept.includes(name))
-      notes.push({ rule: "removed", params: { name } });
+  notes.push(...differences(start, result));
   const newNames = line.names.filter(
     ({ words, part }) =>
       !old.parts.some(
@@ -114,6 +112,21 @@ export function applyLine(typed: string, start: LinePlace): AppliedLine {
     result: samePlace(dropAbandonedArrows(start.text, withNames(newNames, result, notes)), result),
     notes,
   };
+}
+
+/** The data that an edit adds to the step's target, and the phrases that it removes from the step. */
+function differences(before: LinePlace, after: StepPlace): LineNote[] {
+  const notes: LineNote[] = [];
+  const [old, now, owner] = [lineOf(before), lineOf(after), after.at.to];
+  const rows = rowsIn(readBoard(before.text), owner, before.dialect);
+  for (const { verb, data: name } of now.parts)
+    if (isAccess(verb) && !rows.includes(name))
+      notes.push({ rule: "new-data", params: { name, owner } });
+  const clauses = old.parts.flatMap(({ attributes }) => takeClauses(new Map(attributes)));
+  for (const name of [...clauses, ...takeClauses(new Map(old.timing), TIMING)])
+    if (printLine(old).includes(name) && !printLine(now).includes(name))
+      notes.push({ rule: "removed", params: { name } });
+  return notes;
 }
 
 function refusal(rule: LineNote["rule"], name: string): AppliedLine {

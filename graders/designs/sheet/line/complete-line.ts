@@ -1,10 +1,10 @@
 import { attributeOf } from "../../task/further-attributes.ts";
-import { findName, includesName } from "../../text/names.ts";
+import { findName, includesName, normalizeName } from "../../text/names.ts";
 import { wordsOf } from "../../text/words.ts";
 import { isAccess } from "../drawing/typed-steps.ts";
 import { isLogic } from "../edit/box-roles.ts";
 import { readBoard } from "../edit/read-board.ts";
-import { findPhrases } from "../phrases/find-phrases.ts";
+import { findPhrases, NEGATION } from "../phrases/find-phrases.ts";
 import { type Phrase, PHRASES } from "../phrases/phrase-table.ts";
 import { applyLine } from "./apply-line.ts";
 import { columnsOf, parametersOf, storedIds } from "./own-names.ts";
@@ -14,7 +14,7 @@ import { dataAt, verbFor } from "./read-operation.ts";
 import { lineOf, type LinePart, type LinePlace, PLACEHOLDER, printLine } from "./step-line.ts";
 import { TIMING } from "./timing.ts";
 
-export interface Completion {
+interface Completion {
   readonly label: string;
   /** The technique's name, or where a name comes from. */
   readonly detail?: string | undefined;
@@ -46,8 +46,8 @@ export function completeLine(written: string, place: LinePlace): Completion[] {
       ? namesFor(typed.replace(PLACEHOLDER, "_"), place)
       : [
           ...boxesFor(typed, line, place),
-          ...operationsFor(typed, place),
           ...phrasesFor(typed, line, place),
+          ...operationsFor(typed, place),
           ...namesFor(typed, place),
         ].slice(0, MAX_COMPLETIONS));
   return found.map((it) => ({ ...it, line: inStandardForm(it.line, place) }));
@@ -90,12 +90,10 @@ function boxesFor(typed: string, line: TypedLine, place: LinePlace): Completion[
       line: `-> ${name}: ${label}`,
     }));
   if (note?.rule === "no-caller")
-    return boxes
-      .filter(isLogic)
-      .map(({ name }) => ({
-        label: `${name} → ${note.params.name}`,
-        line: `${name} -> ${note.params.name}: ${label}`,
-      }));
+    return boxes.filter(isLogic).map(({ name }) => ({
+      label: `${name} → ${note.params.name}`,
+      line: `${name} -> ${note.params.name}: ${label}`,
+    }));
   const [, lead, begun = ""] = /^(call|.* (?:in|to|from)) (.+)$/.exec(typed) ?? [];
   if (line.unread.length === 0) return [];
   return lead ? named(begun, (name) => `${lead} ${name}`) : named(typed, (name) => `${name} -> `);
@@ -105,6 +103,7 @@ function boxesFor(typed: string, line: TypedLine, place: LinePlace): Completion[
 function operationsFor(typed: string, place: LinePlace): Completion[] {
   const begun = typed.replace(ARROW, "").split("+").at(-1)?.trim() ?? "";
   const [first = ""] = begun.split(" ");
+  if (begun === "") return [];
   const { work, providers } = place.subject.task;
   const verbs = isAccess(verbFor(first)) ? [first] : ["write", "read", "delete"];
   const operations = [
@@ -113,9 +112,9 @@ function operationsFor(typed: string, place: LinePlace): Completion[] {
     ...Object.keys(work).map((name) => `work ${name}`),
     ...Object.keys({ ...providers, other: "" }).map((name) => `call ${name}`),
   ];
-  if (begun === "" || (begun !== "call" && operations.includes(begun))) return [];
+  if (begun !== "call" && operations.includes(begun)) return [];
   return operations
-    .filter((it) => it !== begun && continues(it, begun))
+    .filter((it) => it !== begun && it.startsWith(begun))
     .map((label) => ({ label, line: replaceLast(typed, begun, label) }));
 }
 
@@ -124,12 +123,17 @@ function phrasesFor(typed: string, line: TypedLine, place: LinePlace): Completio
   if (unread === undefined) return [];
   const { words, part } = unread;
   const verb = part.verb === "reply" || (part.verb === "" && line.to) ? "call" : part.verb;
+  if (verb === "") return [];
+  // In SQL, the columns before WHERE are written and not compared. The "id" in "request id" is not the column `id`.
+  const condition = words.replace(/.* where /i, "").replace(/(?<!\b(?:on|by))[ _]id\b/gi, "id");
   const names = ownNames(part, place, true)
     .map(({ label }) => label)
-    .filter((name) => includesName(words, name));
+    .filter(
+      (name) => includesName(condition, name) || includesName(condition, normalizeName(name)),
+    );
+  if (names.length === 0) names.push(...(words.match(/\b[a-z]+(?:_|(?=[A-Z]))\w+\b(?!\()/g) ?? []));
   const phrases = findPhrases(words, { verb, data: "" }, names, [
-    ...PHRASES,
-    ...TIMING,
+    ...(words.startsWith("[") ? [] : [...PHRASES, ...TIMING]),
     ...answersAt(place, verb),
   ]);
   const found = phrases.map(({ clause, technique }) => ({
@@ -137,7 +141,7 @@ function phrasesFor(typed: string, line: TypedLine, place: LinePlace): Completio
     detail: technique,
     line: replaceLast(typed, words, clause),
   }));
-  if (/\b(?:no|not|never|without)\b|n't/i.test(words)) return found;
+  if (words.search(NEGATION) >= 0) return found;
   const rest = replaceLast(typed, words, "");
   const others = [...new Set([...dataAt(place), "outbox"])].filter(
     (data) =>
@@ -152,15 +156,20 @@ function phrasesFor(typed: string, line: TypedLine, place: LinePlace): Completio
   }));
   // A command such as GEOSEARCH or EVICT only says which operation the step is.
   const said =
-    verb === "send" && /outbox|change (?:data|stream)/i.test(words)
+    (verb === "send" || verb === "relay") &&
+    /outbox|cdc|debezium|change (?:data|stream)/i.test(words)
       ? "relay"
-      : wordsOf(words).map(verbFor).find(Boolean);
-  if (said === undefined || verb === "" || isAccess(said) !== isAccess(verb) || phrases[0]?.hasTerm)
+      : verbFor(wordsOf(words)[0] ?? "");
+  if (said === undefined || isAccess(said) !== isAccess(verb) || phrases[0]?.hasTerm)
     return [...joins, ...found];
   const parts = line.parts.map((it) => (it === part ? { ...it, verb: said } : it));
   return [
     ...joins,
-    { label: `${said} ${part.data}`, line: printLine({ ...line, parts }) },
+    {
+      label: `${said} ${part.data}`.trim(),
+      detail: said === "relay" ? "from the store, by outbox or CDC" : undefined,
+      line: printLine({ ...line, parts }),
+    },
     ...found,
   ];
 }

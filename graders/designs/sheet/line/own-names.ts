@@ -46,10 +46,9 @@ export function addParameter(place: LinePlace, name: string): string {
   const { text, subject } = place;
   const lines = operationAt(place);
   if (!lines?.own || findName(parametersIn(lines.own), name)) return text;
-  const withBody = lines.own.replace(/ *(?:->|→|=>|$)/m, ` {${name}}$&`);
-  const own = [...withEntry(lines.own, name), withBody].find((it) =>
-    parametersIn(it).includes(name),
-  );
+  const [request = "", response = ""] = lines.own.split(/( *(?:->|→|=>).*)/s);
+  const requests = withEntry(request, name).toSpliced(-1, 0, `${request} {${name}}`);
+  const own = requests.map((it) => it + response).find((it) => parametersIn(it).includes(name));
   return own === undefined
     ? text
     : withOperationText(subject.system, text, subject.edition, { ...lines, own });

@@ -5,6 +5,7 @@ import { rowsIn } from "../edit/board-contents.ts";
 import { isBroker, isClient, isLogic, isStore } from "../edit/box-roles.ts";
 import { addStep, changeStep } from "../edit/edit-steps.ts";
 import { diagramNow, findBox, readBoard, type Step } from "../edit/read-board.ts";
+import { callsBefore } from "../trace/calls.ts";
 import { setCaller, writeToRelay } from "../trace/change-caller.ts";
 import { routesToCaller } from "../trace/choose-routes.ts";
 import { findWays } from "../trace/find-ways.ts";
@@ -31,7 +32,8 @@ export function targetsOf({ to, parts: [first] }: TypedLine, place: LinePlace): 
   const { text, at, dialect } = place;
   const board = readBoard(text);
   const { verb = "", data = "" } = first ?? {};
-  const named = boxNamed(text, to);
+  const isNewReply = verb === "reply" && typeof at === "number";
+  const named = boxNamed(text, to ?? (isNewReply ? place.diagram.steps[0]?.from : undefined));
   if (named !== undefined) return [named];
   const holders = board.boxes.filter(
     ({ name }) => isAccess(verb) && rowsIn(board, name, dialect).includes(data),
@@ -95,6 +97,23 @@ export function placeStep(line: TypedLine, place: LinePlace, to: Box): Placed | 
     index: way.before
       ? diagramNow(result, diagram).steps.findIndex(isLookup)
       : count + way.steps.length - 1,
+  };
+}
+
+/** Lets the request's latest server call a step's caller, if no earlier step reaches that caller. */
+export function reachCaller(placed: Placed, { diagram: old, dialect }: LinePlace): Placed {
+  const { text, index: count } = placed;
+  const trace = { board: readBoard(text), diagram: diagramNow(text, old), count };
+  const [calls, step] = [callsBefore(trace), trace.diagram.steps[count]];
+  const [server, caller] = [
+    calls.findLast(({ to }) => isLogic(to))?.to,
+    boxNamed(text, step?.from),
+  ];
+  const isReached = calls.some(({ from, to }) => from === caller || to === caller);
+  if (!step || !server || !caller || isReached || !isLogic(caller)) return placed;
+  return {
+    text: addStepsBefore(text, trace, stepsAlong(trace, [server, caller]), step, dialect),
+    index: count + 1,
   };
 }
 

@@ -111,6 +111,8 @@ function state(attributes: Map<string, string>, { pairs }: Phrase): void {
   const added = new Map(pairs);
   const [guard, key] = [added.get("guard"), added.get("key")];
   const hasClientKey = attributes.get("key") === "caller";
+  const comparesRow = guard === "state" || guard === "version";
+  if (comparesRow && attributes.get("guard") === "unique") attributes.delete("mode");
   if (guard !== undefined) (hasClientKey ? added : attributes).delete("column");
   if (key !== undefined && hasClientKey !== (key === "caller")) attributes.delete("column");
   for (const [name, value] of added) attributes.set(name, value);

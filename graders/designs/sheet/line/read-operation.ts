@@ -5,8 +5,10 @@ import { isAccess } from "../drawing/typed-steps.ts";
 import { rowsIn } from "../edit/board-contents.ts";
 import { readBoard } from "../edit/read-board.ts";
 import { findPhrases } from "../phrases/find-phrases.ts";
-import { WRITE_VERBS } from "../phrases/phrase-table.ts";
+import { leadingPhrase } from "../phrases/read-phrase.ts";
+import { PHRASES, WRITE_VERBS } from "../phrases/phrase-table.ts";
 import { lineOf, type LinePart, type LinePlace } from "./step-line.ts";
+import { TIMING } from "./timing.ts";
 
 /** Each operation, followed by other words for it. */
 const VERBS = [
@@ -53,7 +55,9 @@ export function readOperation(
       0,
       words.findIndex((word) => !PREPOSITION.test(word)),
     );
-    for (let end = words.length; end > start; end -= 1) {
+    // In "drivers lock", `drivers` wins over `driver_locks`. Of two boxes, the longer name wins.
+    const isOneWord = names !== boxes && names.includes(words[start] ?? "");
+    for (let end = isOneWord ? start + 1 : words.length; end > start; end -= 1) {
       const name =
         words[end - 1] === "," ? undefined : findName(names, words.slice(start, end).join(" "));
       if (name === undefined) continue;
@@ -69,24 +73,24 @@ export function readOperation(
   let data = takeName([...old.map((it) => it.data).filter(Boolean), ...known]);
   let box = isAccess(verb) ? undefined : takeName(boxes);
   const [next = ""] = words;
-  // In "SET NX" and "ack after commit", the first word belongs to a term.
-  const isTerm = old.some((it) =>
-    findPhrases(`${first === "insert" || first === "upsert" ? "" : first} ${next}`, it, []).some(
-      ({ hasTerm }) => hasTerm,
-    ),
-  );
+  const mode = WRITE_VERBS.get(first.toLowerCase());
+  // In "SET NX" and "ack after commit", the first word belongs to a term for the step as it is.
+  const hasTerm = (text: string): boolean =>
+    old.some((it) => findPhrases(text, it, []).some((found) => found.hasTerm));
+  const isOtherKind = old.every((it) => it.verb !== verb && !(isAccess(it.verb) && isAccess(verb)));
+  const isExact = leadingPhrase(typed.slice(first.length), [...PHRASES, ...TIMING]) !== undefined;
+  if (isOtherKind && !isExact && (data ?? box) === undefined && hasTerm(typed)) return undefined;
   const isName =
     next !== "" &&
     next === dataName(next) &&
     !isFiller(next.toLowerCase(), "prose") &&
     !/^(?:only|without|not?)$/i.test(next);
   if (data === undefined && isAccess(verb)) {
-    if (!isName || (isTerm && first !== verb)) return undefined;
+    if (!isName || (first !== verb && hasTerm(mode ? next : `${first} ${next}`))) return undefined;
     data = words.shift();
   } else if (data === undefined && isName && words[1] === "to") data = words.shift();
-  if (verb === "ack" && isTerm) return undefined;
   box ??= takeName(boxes);
-  const mode = WRITE_VERBS.get(first.toLowerCase());
+
   const attributes = new Map(mode === undefined ? [] : [["mode", mode]]);
   return {
     part: { verb, data: data ?? "", attributes },

@@ -1,3 +1,4 @@
+import { isFiller } from "../../text/filler-words.ts";
 import { memoized } from "../../text/memoized.ts";
 import { includesName, stemOf } from "../../text/names.ts";
 import { wordsOf } from "../../text/words.ts";
@@ -15,44 +16,145 @@ export interface FoundPhrase {
   readonly hasTerm: boolean;
 }
 
-const stemsOf = memoized((text) => ` ${wordsOf(text).map(stemOf).join(" ")} `);
+interface Match {
+  readonly phrase: Phrase;
+  readonly clause: string;
+  /** The positions of the typed words that are in the phrase's terms. */
+  readonly covered: readonly number[];
+  readonly score: number;
+}
 
-/** The phrases for what a user has typed at a step, best match first. Weak phrases rank like safe phrases. */
+export const NEGATION: RegExp =
+  /\b(?:no|not|non|never|without|avoid|disable|dont|instead of|\w+n't)\b/gi;
+const SKIPPED = new Set("a an the and as with of is it its to use using do does".split(" "));
+
+/** The stems of the words that carry meaning. Every negation becomes "no". */
+const stemsOf = memoized((text) => {
+  const plain = wordsOf(
+    text.replace(/(\w+)(?:-free|less)\b/gi, (all, it) => (it === "un" ? all : `no ${it}`)),
+  ).join(" ");
+  return plain
+    .replace(NEGATION, "no")
+    .split(" ")
+    .filter((word) => !SKIPPED.has(word))
+    .map(stemOf);
+});
+
+/**
+ * The phrases for what a user has typed at a step, best match first. Weak phrases rank like safe phrases. If the text
+ * names several techniques, the first result has a phrase for each.
+ */
 export function findPhrases(
   typed: string,
   { verb, data }: { readonly verb: string; readonly data: string },
   columns: readonly string[],
   phrases: readonly Phrase[] = PHRASES,
 ): FoundPhrase[] {
-  const operation = `${verb} ${data}`.trim();
   const words = typed.trim().split(/\s+/);
   const dataAt = words.slice(0, 2).indexOf(data);
   // The data's name is no term, even if it is `locks`.
-  const text = words.filter((word, at) => at !== dataAt && (at > 0 || word !== verb)).join(" ");
-  const begun = (dataAt < 0 ? text : words.slice(dataAt + 1).join(" ")).toLowerCase();
-  const found: (FoundPhrase & { score: number })[] = [];
+  const text = words
+    .filter((word, at) => at !== dataAt && (at > 0 || word !== verb || dataAt < 0))
+    .join(" ");
+  const begun = words
+    .slice(dataAt + 1)
+    .join(" ")
+    .toLowerCase();
+  const stems = stemsOf(text);
+  const keywords = stems.includes("no")
+    ? []
+    : stems.filter((it) => it.length > 2 && it !== stemOf(verb) && !isFiller(it, "prose"));
+  const matches: Match[] = [];
+  // Phrases that only share words with the text, for when no term is in it.
+  const related: Match[] = [];
   for (const phrase of phrases.filter(({ verbs }) => verbs.includes(verb))) {
     const terms = [phrase.text.replace(SLOT, ""), phrase.technique ?? [], phrase.terms].flat();
-    const whole = terms.filter((term) => stemsOf(text).includes(stemsOf(term)));
-    const termLength = Math.max(0, ...whole.map(({ length }) => length));
-    for (const clause of clausesOf(phrase, text, columns)) {
+    const covered = [...new Set(terms.flatMap((term) => positionsOf(stemsOf(term), stems)))];
+    for (const clause of clausesOf(phrase, text, columns, stems[covered[0] ?? 0] ?? "")) {
       const isBegun = [clause, ...terms].some((it) => ` ${it.toLowerCase()}`.includes(` ${begun}`));
-      if (termLength === 0 && (begun === "" || !isBegun)) continue;
-      const score = termLength + (clause.toLowerCase().startsWith(begun) ? begun.length : 0);
-      const label = `${operation} ${clause}`;
-      found.push({ label, clause, technique: phrase.technique, hasTerm: termLength > 0, score });
+      const shared = keywords.filter((word) =>
+        terms.map(stemsOf).some((it) => it.includes(word) && !it.includes("no")),
+      );
+      if (shared.length > 0)
+        related.push({ phrase, clause, covered, score: shared.join("").length });
+      if (covered.length === 0 && (begun === "" || !isBegun)) continue;
+      const hasValue =
+        clause !== phrase.text &&
+        !clause.includes("<") &&
+        (columns.length < 2 || !phrase.text.includes("{column}"));
+      const score =
+        covered.length + Number(hasValue) / 2 + Number(clause.toLowerCase().startsWith(begun));
+      matches.push({ phrase, clause, covered, score });
     }
   }
-  return found.toSorted((a, b) => b.score - a.score);
+  // A negation that belongs to no term could reverse any phrase.
+  const inTerms = matches.flatMap(({ covered }) => covered);
+  if (inTerms.length > 0 && stems.some((it, at) => it === "no" && !inTerms.includes(at))) return [];
+  if (matches.length === 0) matches.push(...related);
+  matches.sort((a, b) => b.score - a.score);
+  const together = compatible(matches);
+  return [...(together.length > 1 ? [together] : []), ...matches.map((it) => [it])].map((group) => {
+    const clause = group.map((it) => it.clause).join(", ");
+    const technique = group.flatMap(({ phrase }) => phrase.technique ?? []).join(", ") || undefined;
+    const hasTerm = group.some(({ covered }) => covered.length > 0);
+    return { label: `${`${verb} ${data}`.trim()} ${clause}`, clause, technique, hasTerm };
+  });
 }
 
-/** A phrase with each value that its slot can take: those in the text, or else all columns. */
-function clausesOf(phrase: Phrase, text: string, columns: readonly string[]): string[] {
+/** Where a text has a term's words, in order and with at most one word between two of them. Empty if it negates them. */
+function positionsOf(term: readonly string[], stems: readonly string[]): number[] {
+  for (const start of stems.keys()) {
+    const positions: number[] = [];
+    for (let at = start; at <= (positions.at(-1) ?? start - 2) + 2 && at < stems.length; at += 1) {
+      if (stems[at] === term[positions.length]) positions.push(at);
+      else if (stems[at] === "no" || stems[at - 1] === "no") break;
+    }
+    if (positions.length === term.length && stems[start - 1] !== "no") return positions;
+  }
+  return [];
+}
+
+/** The best matches that share no typed word and no attribute, in the order of the text. */
+function compatible(matches: readonly Match[]): Match[] {
+  const claimsOf = ({ covered, phrase }: Match): unknown[] => [
+    ...covered,
+    ...phrase.pairs.map(([name]) => name),
+  ];
+  const chosen: Match[] = [];
+  for (const match of matches)
+    if (
+      match.covered.length > 0 &&
+      !chosen.flatMap(claimsOf).some((it) => claimsOf(match).includes(it))
+    )
+      chosen.push(match);
+  return chosen.toSorted((a, b) => Math.min(...a.covered) - Math.min(...b.covered));
+}
+
+/** A phrase with each value that its slot can take: the amount nearest to its term, the named columns, or else all columns. */
+function clausesOf(
+  phrase: Phrase,
+  text: string,
+  columns: readonly string[],
+  term: string,
+): string[] {
   const [, slot] = SLOT.exec(phrase.text) ?? [];
   if (slot === undefined) return [phrase.text];
   const named = columns.filter((column) => includesName(text, column));
-  const amounts = text.match(slot === "duration" ? /[\d.]+ ?[a-z]+/gi : /[\d.]+%?(?!\w)/g) ?? [];
-  const offered = slot !== "column" ? amounts : named.length > 0 ? named : columns;
+  const spelled = text
+    .toLowerCase()
+    .replace(/\b(?:ex|setex|expire|max-age)[ =]\d+$/, "$&s")
+    .replace(/\bpx \d+$/, "$&ms")
+    .replace(/(?<=every )(?=[a-z])/, "1 ");
+  const pieces = spelled.split(/ and | with /);
+  const own = pieces.find((it) => stemsOf(it).includes(term)) ?? spelled;
+  const distance = ({ index }: RegExpExecArray): number => Math.abs(index - own.indexOf(term));
+  const amounts = [
+    ...own.matchAll(
+      slot === "duration" ? /[\d.]+ ?[a-z]+/g : /[\d.]+%?(?=x?(?: |$))(?! (?:m?s|sec|min))/g,
+    ),
+  ].toSorted((a, b) => distance(a) - distance(b));
+  const offered =
+    slot !== "column" ? amounts.map(([it]) => it) : named.length > 0 ? named : columns;
   const fillers = offered.filter((it) => fitsSlot(phrase, it));
   return (fillers.length > 0 ? fillers : [`<${slot}>`]).map((it) => phrase.text.replace(SLOT, it));
 }

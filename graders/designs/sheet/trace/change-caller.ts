@@ -3,7 +3,7 @@ import { parseMessage, printMessage } from "../drawing/step-label.ts";
 import type { Dialect } from "../edit/dialect.ts";
 import { isAlong } from "../edit/edit-arrows.ts";
 import { changeStep, type NewStep, removeStep } from "../edit/edit-steps.ts";
-import { type Board, type Diagram, readBoard, type Step, diagramNow } from "../edit/read-board.ts";
+import { type Diagram, readBoard, type Step, diagramNow } from "../edit/read-board.ts";
 import { isBroker, isClient, isServer, isStore } from "../edit/box-roles.ts";
 import { callsIn, onlyForwards, type TracedCall } from "./calls.ts";
 import { routesToCaller } from "./choose-routes.ts";
@@ -11,25 +11,6 @@ import { removeTraced } from "./remove-traced.ts";
 import { addStepsBefore, spelled } from "./take-way.ts";
 import { stepsAlong } from "./way-along.ts";
 import type { TracePlace, WayStep } from "./way.ts";
-
-/**
- * The boxes that could make a step's call: those that the request has reached, or can reach along the arrows.
- * A queue can also get its message from the store that was written last.
- */
-export function callersOf(board: Board, diagram: Diagram, step: Step): Box[] {
-  const [call] = callsIn(board, [step]);
-  if (call === undefined || call.from === call.to) return [];
-  const place = { board, diagram, count: diagram.steps.indexOf(step) };
-  const canCall = (box: Box): boolean =>
-    isServer(box) || (isClient(box) && !isClient(call.to)) || (isBroker(box) && isServer(call.to));
-  const write = isBroker(call.to) ? writeToRelay(place) : undefined;
-  return board.boxes.filter(
-    (box) =>
-      box === call.from ||
-      box === write?.to ||
-      (box !== call.to && canCall(box) && routesToCaller(place, box).length > 0),
-  );
-}
 
 /** The last write or delete before `place` in a store that could relay it by an outbox or a change stream. */
 export function writeToRelay({ board, diagram, count }: TracePlace): TracedCall | undefined {

@@ -5,11 +5,6 @@ import { type Board, type Diagram, readBoard, type Step } from "../edit/read-boa
 import { isClient, isLogic, isServer } from "../edit/box-roles.ts";
 import { callsIn, type TracedCall } from "./calls.ts";
 
-/** Whether a step is part of a client's call to its first server, which could stay open. */
-export function canHold(board: Board, diagram: Diagram, step: Step): boolean {
-  return connectionOf(board, diagram, step).length > 0;
-}
-
 /** Keeps a client's connection open all the way to its server, or makes it an ordinary call. */
 export function setHeld(
   text: string,

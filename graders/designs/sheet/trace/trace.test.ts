@@ -5,7 +5,6 @@ import { TYPED } from "../edit/dialect.ts";
 import { addJob, nameJob, removeJob } from "../edit/edit-steps.ts";
 import { readBoard } from "../edit/read-board.ts";
 import { inferredSteps } from "./calls.ts";
-import { callersOf } from "./change-caller.ts";
 import { setHeld, setReplyFirst } from "./edit-calls.ts";
 import { setBranch } from "./edit-frames.ts";
 import { findOtherWays, findWays } from "./find-ways.ts";
@@ -237,8 +236,6 @@ test("a cache that is read last goes in front of the read that it spares", () =>
 
 test("a step takes another caller, with the way there and without the old one", () => {
   const read = trace(sheetWith(`${FRONT} Gateway>Sockets`), "DB read trips");
-  const callers = callersOf(readBoard(read), diagramOf(read), stepOf(read, -1));
-  expect(callers.map(({ name }) => name)).toEqual(["Rider", "Gateway", "API", "Sockets"]);
   expect(linesOf(calledBy(read, "Sockets")).slice(1)).toEqual([
     "Gateway->>Sockets: [] book",
     "Sockets->>DB: read trips",

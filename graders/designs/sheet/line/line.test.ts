@@ -1,0 +1,162 @@
+import { expect, test } from "vitest";
+import { ENGLISH } from "../../../compat/format-2/english-dialect.ts";
+import { PACKAGE_ROOT } from "../../../files/package-root.ts";
+import { renderMarkdown } from "../../../worksheets/render-markdown.ts";
+import { loadSystem } from "../../authoring/open/load-system.ts";
+import { editionNumbered } from "../../task/editions/editions.ts";
+import { createVariant } from "../../task/variant.ts";
+import { TYPED } from "../edit/dialect.ts";
+import { addBox } from "../edit/edit-boxes.ts";
+import { setFenceBody } from "../edit/edit-lines.ts";
+import { addJob } from "../edit/edit-steps.ts";
+import { findTable, writeTable } from "../edit/edit-tables.ts";
+import { readBoard } from "../edit/read-board.ts";
+import { slotFence } from "../edit/slot-fence.ts";
+import { applyLine } from "./apply-line.ts";
+import { completeLine } from "./complete-line.ts";
+import { addColumn } from "./own-names.ts";
+import { lineOf, type LinePlace, printLine } from "./step-line.ts";
+
+const system = loadSystem(PACKAGE_ROOT, "uber");
+const subject = { system, task: system.design!, edition: editionNumbered(4) };
+const sheetFor = (audience: "candidate" | "answers"): string =>
+  renderMarkdown({
+    variant: createVariant(system),
+    audience,
+    prefix: "decimal",
+    hints: false,
+    katas: [],
+  });
+const BLANK = sheetFor("candidate");
+const STEPS = {
+  entry: "Client->>API: book",
+  read: "API->>DB: read drivers",
+  write: "API->>DB: write drivers",
+  trip: "API->>DB: write trips [id=uuid, guard=state, column=status]",
+  send: "API->>Kafka: send",
+  deliver: "Kafka-)Worker: deliver",
+  call: "Worker->>Stripe: call",
+};
+const bookIn = (text: string) => readBoard(text).diagrams.find(({ id }) => id === "book")!;
+let text = writeTable(BLANK, undefined, "drivers(id pk, city, status)")!.text;
+for (const [name, kind] of Object.entries({
+  API: "service",
+  DB: "sql",
+  Kafka: "queue",
+  Worker: "worker",
+  Stripe: "external",
+} as const))
+  text = addBox(text, name, kind);
+text = setFenceBody(text, slotFence(text, "api")!, "POST /rides {pickup, destination} -> {rideId}");
+text = setFenceBody(
+  text,
+  bookIn(text).fences[0]!,
+  ["sequenceDiagram", ...Object.values(STEPS)].join("\n"),
+);
+
+function placeAt(step: string | number): LinePlace {
+  const diagram = bookIn(text);
+  const at = typeof step === "number" ? step : diagram.steps[Object.keys(STEPS).indexOf(step)]!;
+  return { text, subject, dialect: TYPED, diagram, at };
+}
+
+test.each([
+  ["write", "CAS on status", "[guard=state, column=status]"],
+  ["write", "UPDATE … SET city=? WHERE status='free'", "guard=state, column=status]"],
+  ["write", "SETNX with 10s TTL", "[mode=insert, guard=unique, ttl=10s]"],
+  ["write", "dedupe on request id", "[key="],
+  ["write", "outbox", "write drivers + write outbox"],
+  ["write", "don't use a lock", "[guard=none]"],
+  ["read", "SELECT FOR UPDATE", "read drivers [guard=lock]"],
+  ["trip", "row lock", "write trips [id=uuid, guard=lock]"],
+  ["send", "outbox", "relay"],
+  ["deliver", "ack after commit", "deliver [ack=after]"],
+  ["call", "2s timeout and no retries", "[timeout=2s, retries=0]"],
+])("at the %s step, %s finds its phrase after the line or in its place", (step, typed, stored) => {
+  const place = placeAt(step);
+  for (const line of [typed, `${printLine(lineOf(place))} ${typed}`]) {
+    expect(applyLine(line, place).notes).toMatchObject([{ rule: "unread" }]);
+    expect(applyLine(completeLine(line, place)[0]!.line, place).result?.at.text).toContain(stored);
+  }
+});
+
+test.each(["never CAS", "no need for a lock", "write drivers [guard=magic]"])(
+  "%s is neither applied nor completed to a safeguard",
+  (typed) => {
+    expect(applyLine(typed, placeAt("write")).result).toBeUndefined();
+    expect(completeLine(typed, placeAt("write"))).toEqual([]);
+  },
+);
+
+test.each<[string | number, string, string, string[]]>([
+  [2, "write audit", "read drivers\nAPI->>DB: write audit\n", ["new-data"]],
+  [2, "API -> Kafka: publish", "read drivers\nAPI->>Kafka: send\n", []],
+  [
+    2,
+    "Pricing->>DB: read trips",
+    "API->>Pricing: [] book\nPricing->>DB: read trips",
+    ["new-box", "new-hop"],
+  ],
+  [4, "reply", "API-->>Client: reply\nAPI->>Kafka", []],
+  [
+    "write",
+    "write drivers + trips",
+    "write drivers + write trips [id=uuid, guard=state, column=status]\nAPI->>Kafka",
+    ["joined"],
+  ],
+  ["write", "without waiting, every 0.5s", "loop every 0.5s\n  API-)DB: write drivers", []],
+  ["write", "in parallel", "and\n  API->>DB: write drivers", []],
+  [
+    "write",
+    "with idempotency key requestKey",
+    "{pickup, destination, requestKey}",
+    ["new-parameter", "new-unique"],
+  ],
+  ["trip", "write trips with a UUID", "write trips [id=uuid]", ["removed"]],
+  ["entry", "hold", "Client->>API: hold", []],
+])("at %s, %s changes the sheet and reports its side effects", (step, typed, written, rules) => {
+  const { result, notes } = applyLine(typed, placeAt(step));
+  expect(result?.text).toContain(written);
+  expect(notes.map(({ rule }) => rule)).toEqual(rules);
+});
+
+test("a job's first step sets its interval", () => {
+  const withJob = addJob(text);
+  const place = { ...placeAt(0), text: withJob, diagram: readBoard(withJob).diagrams.at(-1)! };
+  expect(applyLine("Worker -> DB: read trips every 1m", place).result?.text).toContain(
+    "loop every 60s\n    Worker->>DB: read trips\n",
+  );
+});
+
+test("the oldest format keeps free text", () => {
+  const { result } = applyLine("write drivers quickly, without waiting", {
+    ...placeAt("write"),
+    dialect: ENGLISH,
+  });
+  expect(result?.at).toMatchObject({ text: "write drivers quickly", arrow: "open" });
+});
+
+test.each([
+  "seats(id pk, name varchar(20))",
+  "seats: id pk, name",
+  "CREATE TABLE seats (\n  id int primary key,\n  name text\n);",
+  "seats\n- id pk\n- name",
+])("%j takes a new column and a unique key", (table) => {
+  const longer = addColumn(writeTable(BLANK, undefined, table)!.text, "seats", "owner", false);
+  expect(findTable(addColumn(longer, "seats", "name", true), "seats")?.columns).toMatchObject([
+    { name: "id" },
+    { name: "name", isUnique: true },
+    { name: "owner" },
+  ]);
+});
+
+test("every step of an answer is read back from its line", () => {
+  const answer = sheetFor("answers");
+  const places = readBoard(answer).diagrams.flatMap((diagram) =>
+    diagram.steps.map((at) => ({ ...placeAt(0), text: answer, diagram, at })),
+  );
+  expect(places.length).toBeGreaterThan(20);
+  expect(places.map((it) => lineOf(applyLine(printLine(lineOf(it)), it).result!))).toEqual(
+    places.map(lineOf),
+  );
+});
