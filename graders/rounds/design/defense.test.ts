@@ -11,25 +11,39 @@ import { defenseQuestions } from "./defense.ts";
 function questionsOn(slug: string, edit = (answer: string) => answer) {
   const subject = defaultSubject(loadSystem(PACKAGE_ROOT, slug));
   const sheet = parseDesignFile(edit(subject.task.answer));
-  const verdict = judgeDesign(subject, sheet, { skipsIncidents: true });
+  const verdict = judgeDesign(subject, sheet, { skipsIncidents: slug !== "uber" });
   const { blueprint } = calculateSheet(subject, sheet);
-  const sets = [];
-  for (let set = 0; sets.at(-1)?.length !== 0; set += 1)
-    sets.push(defenseQuestions(subject, { verdict, blueprint }, set));
-  return sets;
+  return defenseQuestions(subject, { verdict, blueprint });
 }
 
-test("the defense begins with what kata did not check", () => {
-  const [first] = questionsOn("uber");
-  expect(first!.map(({ isUnchecked }) => isUnchecked)).toEqual([true, true, false]);
-  expect(first![0]!.ask).toBe(
-    "How does your design make sure that a rider can follow the driver on the map?",
+const TWO_RIDERS = loadSystem(PACKAGE_ROOT, "uber").design!.challenges!.find(
+  ({ id }) => id === "twoRiders",
+)!;
+
+test("the defense begins with a challenge that needed help", () => {
+  const [first] = questionsOn(
+    "uber",
+    (answer) => `## Challenges
+
+help twoRiders
+
+${answer}`,
   );
+  expect(first).toMatchObject({
+    ask: TWO_RIDERS.followUp.ask,
+    modelAnswer: TWO_RIDERS.followUp.answer,
+  });
+});
+
+test("no model answer gives away a challenge that is still open", () => {
+  const questions = questionsOn("uber", (answer) => answer.replace("guard=state", "guard=check"));
+  expect(questions.map(({ ask }) => ask)).not.toContain(TWO_RIDERS.followUp.ask);
+  expect(questions).toHaveLength(5);
 });
 
 test("no question takes a part for granted that the design lacks", () => {
   const asksOf = (edit?: (answer: string) => string) =>
-    questionsOn("uber", edit).flatMap((set) => set.map(({ ask }) => ask));
+    questionsOn("uber", edit).map(({ ask }) => ask);
   const wiped =
     "The location index is wiped. How long until matching works again? What follows for how you protect it?";
   expect(asksOf()).toContain(wiped);
@@ -40,11 +54,14 @@ test("no question takes a part for granted that the design lacks", () => {
 
 test("every system has three whole questions, and none comes twice", () => {
   for (const slug of findSystems(PACKAGE_ROOT).keys()) {
-    const sets = questionsOn(slug);
-    expect(sets[0], slug).toHaveLength(3);
-    expect(sets[0]!.at(-1)!.listenFor, slug).not.toEqual([]);
-    const asks = sets.flat().map(({ ask }) => ask);
+    const questions = questionsOn(slug);
+    expect(questions.length, slug).toBeGreaterThanOrEqual(3);
+    expect(
+      questions.map(({ modelAnswer }) => modelAnswer),
+      slug,
+    ).not.toContain("");
+    const asks = questions.map(({ ask }) => ask);
     expect(new Set(asks).size, slug).toBe(asks.length);
-    expect(JSON.stringify(sets), slug).not.toContain("{{");
+    expect(JSON.stringify(questions), slug).not.toContain("{{");
   }
 });

@@ -15,24 +15,15 @@ test("every finding that shows a lack of skill has a headline", () => {
   expect(lacking).toEqual([]);
 });
 
-test("a race is pinned in the task's words, at its arrow and row", () => {
-  const { pinned } = review("uber", "check-then-offer");
-  expect(pinned).toMatchObject([
+test("a race is shown in the task's words, at its arrow and row", () => {
+  const { causes } = review("uber", "check-then-offer");
+  expect(causes).toMatchObject([
     {
       key: "race.assignments",
       headline: "Two riders get one driver",
       place: { arrow: { from: "Matcher", to: "Trips DB" }, rows: ["assignments"] },
     },
   ]);
-});
-
-test("our design has nothing open or pinned, and says what it survived and what was not checked", () => {
-  const { open, pinned, survived, unchecked, weakPart } = review("uber");
-  expect([open, pinned, weakPart]).toEqual([[], [], undefined]);
-  expect(survived).toEqual(
-    expect.arrayContaining(["The peak", "“Payments are slow at rush hour”"]),
-  );
-  expect(unchecked).toContain("Whether a rider can follow the driver on the map");
 });
 
 test("a request that lacks a step is told so without the name of our data", () => {
@@ -47,71 +38,35 @@ test("a request that lacks a step is told so without the name of our data", () =
   );
 });
 
-test("a box that gives way in several events is pinned once", () => {
-  const { pinned, failures } = review("twitter", "sharded-by-time");
-  expect(failures.length).toBeGreaterThan(1);
-  expect(pinned).toHaveLength(1);
+test("a box that gives way in several events is shown once", () => {
+  const { causes } = review("twitter", "sharded-by-time");
+  expect(causes).toHaveLength(1);
 });
 
 test("the replay of a row that is done too early crashes the box that owes the work", () => {
-  const { pinned, crashedIn } = review("uber", "paid-too-early");
-  expect(pinned.map(crashedIn)).toEqual(["Payment worker"]);
+  const { causes, crashedIn } = review("uber", "paid-too-early");
+  expect(causes.map(crashedIn)).toEqual(["Payment worker"]);
 });
 
-test("a hot key is pinned at its store, and names its data", () => {
-  const [first] = review("url-shortener", "every-redirect-needs-the-store").pinned;
+test("a hot key is shown at its store, and names its data", () => {
+  const [first] = review("url-shortener", "every-redirect-needs-the-store").causes;
   expect(first?.headline).toMatch(/^Reads of `links` swamp /);
   expect(first?.place).toMatchObject({ box: first?.finding.box, arrow: undefined });
 });
 
-test("an event is not survived while a finding of another check is about it", () => {
-  expect(review("uber").survived).toContain("Two requests racing");
-  const { pinned, survived } = review("uber", "driver-never-claimed", [], "question.twoRides");
-  expect(pinned[0]?.finding.check).toBe("question.twoRides");
-  expect(survived).not.toContain("Two requests racing");
-});
-
-test("a failure is fixed only if its check has run again, and found nothing", () => {
-  const [failure] = review("uber", undefined, [["silence: b", "silence: a"]]).pinned;
-  const isFixedBy = (answer: string): boolean =>
-    review("uber", undefined, [["silence: b", answer]]).hasFixed(failure!);
-  expect(["silence: b", "silence: c", "silence: z"].map(isFixedBy)).toEqual([true, false, false]);
-});
-
-test("a question about a table waits until nothing is broken, and offers the user's own row", () => {
+test("a question about a table offers the user's own row", () => {
   const edits: [string, string][] = [["positions(", "whereabouts_unknown(x pk)\n// ("]];
   const [question] = review("uber", undefined, edits).open;
   expect(question?.ask).toMatch(/^Where do you keep a driver's latest position/);
   expect(question?.kind === "choose" && question.question.choices[0]?.meaning).toBe(
     "positions in Geo index",
   );
-  expect(review("uber", "paid-too-early", edits).open).toEqual([]);
 });
 
-test("a question about an answer's step neither names that step nor points at another", () => {
-  const { open } = review("twitter", undefined, [
-    ["Follows DB: read follows [] only", "Feed cache: read feeds [] only"],
-  ]);
-  const question = open.find(({ says }) => says.rule === "ask-supporting-step");
-  expect(question).toMatchObject({ place: {}, line: undefined });
-  expect(question?.ask).not.toContain("follows");
-});
-
-test("a dual write is pinned, and fixed, at the step that follows the write", () => {
-  const [first] = review("uber", "stored-then-queued", [], "crash").pinned;
+test("a dual write is shown, and fixed, at the step that follows the write", () => {
+  const [first] = review("uber", "stored-then-queued", [], "crash").causes;
   expect(first?.place.arrow).toEqual({ from: "Trip service", to: "Kafka" });
   expect(first?.line).toBeLessThan(first?.finding.line ?? 0);
-});
-
-test("once three failures prevent a pass, the questions wait", () => {
-  const edits: [string, string][] = [
-    ["[guard=state]", "[guard=check]"],
-    ["call [key=row", "call [key=fresh"],
-    ["write trips [key=caller]", "write trips [key=caller, column=fare]"],
-  ];
-  expect(review("uber", undefined, edits).open).toHaveLength(1);
-  const full = review("uber", undefined, [...edits, ["silence: b", "silence: a"]]);
-  expect([full.pinned.length, full.open, full.hasWaiting]).toEqual([3, [], true]);
 });
 
 test.for([...findSystems(PACKAGE_ROOT).keys()])(
@@ -146,7 +101,25 @@ test("a hot read and a hot write in one store are two failures", () => {
   expect(distinctCauses(failures)).toEqual(failures);
 });
 
-test("a failure whose headline has changed is not fixed", () => {
-  const { pinned, hasFixed } = review("uber", "check-then-offer");
-  expect(hasFixed({ ...pinned[0]!, headline: "An earlier headline" })).toBe(false);
+test("our design leaves nothing to do", () => {
+  const { entries } = review("uber");
+  expect(entries.map(({ state, items }) => [state, items])).toEqual(
+    Array.from({ length: 8 }, () => ["passed", []]),
+  );
+});
+
+test("a silent step is asked about in its challenge, with the failure that its assumption causes", () => {
+  const { entries } = review("uber", undefined, [["call [key=row", "call [timeout=5s"]]);
+  expect(entries.filter(({ items }) => items.length > 0)).toMatchObject([
+    {
+      id: "sentTwice",
+      items: [
+        {
+          answerBy: "phrase",
+          confirmation: { answer: "key=none" },
+          failure: { finding: { rule: "called-twice" } },
+        },
+      ],
+    },
+  ]);
 });

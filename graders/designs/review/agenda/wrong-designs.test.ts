@@ -54,34 +54,43 @@ test.for(SLUGS)("each wrong design of %s opens on its own flaw, in a few words",
     const [fails = "", rule] = ["fails", "rule"].map(
       (key) => new RegExp(`^${key}: (.+)`, "m").exec(text)?.[1],
     );
-    const { open, pinned, words, crashedIn } = review(slug, basename(file, ".md"), [], fails);
+    // In edition 3, the designs that are wrong only by a ticked answer fail too.
+    const { entries, open, causes, words, crashedIn } = review(
+      slug,
+      basename(file, ".md"),
+      [],
+      fails,
+      3,
+    );
+    const worst = causes.slice(0, 3);
     const complain = (what: string): number => complaints.push(`${slug}/${file}: ${what}`);
-    const first = pinned[0]?.finding;
+    const first = worst[0]?.finding;
     const isUnfinished = open.some(
       (it) => it.kind === "trace" && `request.${it.request}` === fails && it.isBegun,
     );
     const cause = CAUSES[`${slug}/${basename(file, ".md")}`];
     const isOwn = cause ? first?.rule === cause : first?.check === fails && first.rule === rule;
-    const isAsked = open.some((it) => it.kind === "clarify" && it.finding.rule === rule);
+    const isAsked = open.some((it) => it.kind === "clarify" && it.says.rule === rule);
     if (!isOwn && !isAsked && !(rule === "step-missing" && isUnfinished))
       complain(`is about ${rule}, but opens on ${first?.rule}`);
-    for (const { headline, sentence, finding } of pinned) {
+    for (const { headline, sentence, finding } of worst) {
       if (words(headline) > 7 || RULE_MESSAGES[finding.rule]?.headline === undefined)
         complain(`headline ${headline}`);
       const limit = QUOTING.has(finding.rule) ? 20 : 16;
       if (words(sentence) > limit || /undefined|NaN/.test(sentence)) complain(sentence);
     }
-    for (const failure of pinned) {
+    for (const failure of worst) {
       const { box, arrow } = failure.place;
       // That finding is about the box that keeps no messages, and any consumer may crash.
       const crashed = failure.finding.rule === "message-not-kept" ? undefined : crashedIn(failure);
       if (crashed !== undefined && ![box, arrow?.from].includes(crashed))
         complain(
-          `${failure.finding.rule} is pinned at ${arrow?.from} → ${box}, but ${crashed} crashes`,
+          `${failure.finding.rule} is shown at ${arrow?.from} → ${box}, but ${crashed} crashes`,
         );
     }
-    const cards = pinned.map(({ headline, sentence }) => `${headline} ${sentence}`).join(" ");
-    if (words(cards) > 65) complain(`cards ${cards}`);
+    for (const { id, state, items } of entries)
+      if (/failed|needs-answer/.test(state) && items.length === 0)
+        complain(`${id} has nothing to do`);
   }
   expect(complaints).toEqual([]);
 });

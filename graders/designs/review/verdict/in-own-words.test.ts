@@ -11,19 +11,21 @@ import { inOwnWords } from "./in-own-words.ts";
 import { messageOf, statementOf } from "../wording/word.ts";
 
 function review(names: Record<string, string>, edited: Parameters<typeof editedSheet>[1]) {
-  const { subject, sheet: ours } = editedSheet("uber", edited);
+  const { subject, sheet: ours } = editedSheet("uber", edited, 3);
   const sheet = withOwnNames(ours, names);
-  const options = { hints: false, threshold: 60, skipsIncidents: true };
+  const options = { hints: false, threshold: 60, skipsIncidents: true, edition: 3 };
   const report = gradeWorksheet(subject.system, sheet, options);
   const calculation = calculateSheet(subject, sheet);
   const findings = findingsOf(report.design!, calculation, subject.format);
-  return { ...calculation, report, ...agendaOf(subject, report, calculation, findings) };
+  const items = agendaOf(subject, report, calculation, findings).flatMap((entry) => entry.items);
+  const open = items.filter(({ kind }) => kind !== "failure");
+  return { ...calculation, report, open, failures: items.flatMap((it) => it.failure ?? []) };
 }
 
 const RACE = review({ assignments: "drivers" }, { wrongDesign: "check-then-offer", edits: [] });
 
 test("a finding names the user's row and the request's label, and keeps its IDs for the report", () => {
-  const { finding } = RACE.pinned[0]!;
+  const { finding } = RACE.failures[0]!;
   expect(messageOf(inOwnWords(RACE.blueprint, finding)).what).toMatch(
     /“Book a ride”.* the same row of `drivers`/,
   );
@@ -49,9 +51,4 @@ test("the steps that a question offers have the user's names", () => {
   const meanings = choices.map(({ meaning }) => meaning).join();
   expect(meanings).toContain("write rides");
   expect(meanings).not.toContain("write trips");
-});
-
-test("a match that rests only on how a name is used counts as not checked", () => {
-  const { unchecked } = review({ positions: "stuff" }, { edits: [] });
-  expect(unchecked).toContainEqual(expect.stringContaining("Whether “stuff” holds a driver's"));
 });
