@@ -18,12 +18,18 @@ export const LAPTOP_CANVAS: Size = { width: 1400, height: 680 };
 /** A larger board takes too long to lay out more than once. */
 export const MAX_UNTANGLED_BOXES = 24;
 
+/** A board that is readable on this canvas also reads well beside Review's column. */
+const SMALL_CANVAS: Size = { width: 1150, height: 600 };
 /** Each attempt accepts longer arrows to avoid a crossing. */
-const CROSSING_WEIGHTS = [1, 3, 4];
-/** Small gaps keep the board readable beside Review's column. */
+const ATTEMPTS = [
+  [1, SMALL_CANVAS],
+  [3, LAPTOP_CANVAS],
+  [4, LAPTOP_CANVAS],
+] as const;
+/** Just enough for a short label. */
 const MAX_GAP = { x: 68, y: 60 };
 /** Text that is too small to read is as bad as this many crossings. */
-const SMALL_TEXT_CROSSINGS = 5;
+const SMALL_TEXT_CROSSINGS = { everywhere: 5, inReview: 0.5 };
 const MAX_LAYOUTS = 50;
 
 /** All that the tidy layout of a board depends on, as JSON. */
@@ -36,19 +42,21 @@ export function tidyInputOf(board: Board): string {
 export const tidyLayout: (input: string) => Positions = memoized((input) => {
   const [graph, contents, arrows] = JSON.parse(input) as [Graph, BoxContents[], Link[]];
   let best = { positions: new Map() as Positions, clutter: Infinity };
-  for (const crossingWeight of CROSSING_WEIGHTS) {
-    const positions = layOut([graph], LAPTOP_CANVAS, { crossingWeight, maxGap: MAX_GAP });
+  for (const [crossingWeight, canvas] of ATTEMPTS) {
+    const positions = layOut([graph], canvas, { crossingWeight, maxGap: MAX_GAP });
     if (contents.length > MAX_UNTANGLED_BOXES) return positions;
     const boxes = contents.map((box) => boxAt(box, positions.get(box.name)));
     const clutter = clutterOf(boxes, arrows);
     if (clutter < best.clutter) best = { positions, clutter };
-    if (clutter === 0) break;
+    if (clutter < 1) break;
   }
   return best.positions;
 }, MAX_LAYOUTS);
 
 /** How hard a board is to read, in crossings. */
 export function clutterOf(boxes: readonly PlacedBox[], arrows: readonly Link[]): number {
-  const isSmall = viewOf(roomFor(boxes), LAPTOP_CANVAS).zoom < READABLE_ZOOM;
-  return countCrossings(boxes, arrows) + (isSmall ? SMALL_TEXT_CROSSINGS : 0);
+  const outgrows = (canvas: Size): boolean => viewOf(roomFor(boxes), canvas).zoom < READABLE_ZOOM;
+  const crossings = countCrossings(boxes, arrows);
+  if (outgrows(LAPTOP_CANVAS)) return crossings + SMALL_TEXT_CROSSINGS.everywhere;
+  return crossings + (outgrows(SMALL_CANVAS) ? SMALL_TEXT_CROSSINGS.inReview : 0);
 }

@@ -38,7 +38,7 @@ interface RoutedArrow {
 export interface DrawnArrow extends RoutedArrow {
   /** The route, extended at both ends to the outlines of its boxes. */
   readonly points: readonly Point[];
-  readonly caption: PlacedCaption | undefined;
+  readonly caption?: PlacedCaption | undefined;
 }
 
 /** The drawn arrows, keyed by `linkKey`. */
