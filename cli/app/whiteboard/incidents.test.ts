@@ -1,21 +1,21 @@
 // @vitest-environment happy-dom
-import { act, screen } from "@testing-library/react";
+import { screen } from "@testing-library/react";
 import { expect, test, vi } from "vitest";
 import { playIncident } from "../../../graders/designs/incidents/play-incident.ts";
 import { policyOf, setPolicy } from "../../../graders/designs/sheet/edit/edit-policy.ts";
+import { withIncident } from "../../../graders/fixtures/with-incident.ts";
 import { click, fill, pageOf, press } from "./fixtures/render-board.tsx";
 import { renderEvidence, textsOf, trayTone } from "./fixtures/render-evidence.tsx";
 
 vi.mock("../../../graders/designs/incidents/play-incident.ts", { spy: true });
 
-const page = pageOf("shopping-cart", "answers", (it) => setPolicy(it, "retries=3, backoff=1s"));
-const { title = "" } =
-  page.system.design?.challenges?.find(({ covers }) =>
-    covers.some(({ findings }) => findings.some((it) => it.startsWith("incident."))),
-  ) ?? {};
+const STALL = { event: "stall", recoversWithin: "minute", mayLose: 0.5, isVital: true } as const;
+const { system, answerText } = withIncident("shopping-cart", STALL);
+const markdown = setPolicy(answerText, "retries=3, backoff=1s");
+const page = { ...pageOf("shopping-cart", "candidate"), system, markdown };
 
 test("a switch changes the policy and reruns the incident, and keeps the focus", () => {
-  const now = renderEvidence(page, title);
+  const now = renderEvidence(page, "A crash or a retry");
   expect(trayTone()).toBe("bad");
   click(screen.getByLabelText("Load shedding"));
   expect(trayTone()).toBe("good");
@@ -30,19 +30,11 @@ test("a switch changes the policy and reruns the incident, and keeps the focus",
   expect(policyOf(now().sheet.text)).toEqual({ retries: "3", backoff: "1s", shed: "200ms" });
 });
 
-test("the incident on show follows an edit, before the grade has played it", () => {
-  const now = renderEvidence(page, title);
-  act(() => now().sheet.edit((text) => setPolicy(text, "retries=3, backoff=1s, shed=200ms")));
-  expect(now().run).toMatchObject({ awaitsIncidents: true, report: { reached: false } });
-  expect(textsOf(".watch-incident")).toHaveLength(1);
-  expect(trayTone()).toBe("good");
-});
-
-test("an edit plays no incident that is not on show", () => {
-  const now = renderEvidence(page, "experiment");
+test("stepping through an incident does not simulate it again", () => {
+  renderEvidence(page, "A crash or a retry");
+  const before = textsOf(".playhead b");
   vi.mocked(playIncident).mockClear();
-  act(() => now().sheet.edit((text) => setPolicy(text, "retries=0")));
+  click("Step back");
+  expect(textsOf(".playhead b")).not.toEqual(before);
   expect(playIncident).not.toHaveBeenCalled();
-  click("Next test");
-  expect(playIncident).toHaveBeenCalled();
 });

@@ -61,8 +61,8 @@ test("a hot key is named, and no gauge shows another figure", () => {
 });
 
 test("a finding without a run is marked on its request's path", () => {
-  const now = renderEvidence(ours("url-shortener", /ttl=\w+/g, "ttl=none"), "An expired link");
-  expect(textsOf(".evidence-path [data-tone=bad]")[0]).toContain("links");
+  const now = renderEvidence(ours("rate-limiter", /(ttl=|every )\w+/g, "$19h"), "An admin");
+  expect(textsOf(".evidence-path [data-tone=bad]")[0]).toContain("rules");
   expect(now().canvas.boxes.filter(({ halo }) => halo === "bad")).toHaveLength(1);
 });
 
@@ -73,6 +73,6 @@ test("an experiment leaves no trace", () => {
   click("Kill this box");
   expect(now().canvas.boxes.find(({ isDown }) => isDown)?.name).toBe("Gateway");
   click("Next test");
-  expect(now().ui.scenario).toEqual({});
+  expect(now().ui.scenario.deadBoxes).toEqual([]);
   expect(now().sheet.text).toBe(text);
 });

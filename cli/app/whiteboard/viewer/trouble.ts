@@ -30,7 +30,7 @@ export function requestTrouble(whiteboard: Whiteboard, diagram: Diagram): Troubl
 }
 
 /** Like `requestTrouble`, but only for problems that the current scenario causes. */
-export function scenarioTrouble(whiteboard: Whiteboard, diagram: Diagram): Trouble | undefined {
+function scenarioTrouble(whiteboard: Whiteboard, diagram: Diagram): Trouble | undefined {
   const { outcome, run } = whiteboard;
   const { findings = [] } = run ?? {};
   const { stoppedBy, overloadedBy, degradedBy, latency } = outcomeOf(whiteboard, diagram) ?? {};

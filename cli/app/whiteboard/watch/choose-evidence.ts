@@ -76,7 +76,7 @@ export function pageOfFinding(
 export function pagesOfChallenge(
   whiteboard: Whiteboard,
   calculation: Calculation,
-  { id, state, reasons }: ChallengeVerdict,
+  { id, state }: ChallengeVerdict,
 ): EvidencePage[] {
   const { blueprint } = calculation;
   const challenge = challengesOf(blueprint.task).find((it) => it.id === id);
@@ -84,8 +84,7 @@ export function pagesOfChallenge(
   const paths = challenge.requests
     .flatMap((it) => blueprint.route(it) ?? [])
     .map((route) => routePage("path", route));
-  // Each edit puts off the incidents for a moment, during which the tray must not change pages.
-  if (state !== "passed" && reasons[0]?.rule !== "incident-not-checked") return paths;
+  if (state !== "passed") return paths;
   const runs = blockedPages(whiteboard, id);
   const pages: EvidencePage[] = [];
   for (const { findings, data, in: requests = challenge.requests } of challenge.covers)
@@ -133,9 +132,15 @@ function measuredPages(
   requests: readonly string[],
 ): EvidencePage[] {
   const { blueprint, loads } = calculation;
-  const incident = name.slice(INCIDENT.length);
-  if (name.startsWith(INCIDENT) && blueprint.task.incidents?.[incident])
-    return [{ kind: "incident", id: incident }];
+  const incidents = Object.entries(blueprint.task.incidents ?? {});
+  const named = challengesOf(blueprint.task).flatMap(({ covers }) =>
+    covers.flatMap((it) => it.findings),
+  );
+  // A required incident that no challenge names belongs to the challenge that covers failover.
+  const covered = incidents.filter(([id, { isVital }]) =>
+    named.includes(INCIDENT + id) ? name === INCIDENT + id : isVital && name === "failover",
+  );
+  if (covered.length > 0) return covered.map(([id]) => ({ kind: "incident", id }));
   if (name === "load" || name === "peak")
     return [{ kind: "load", id: "peak", scenario: {}, requests }];
   if (name === "cost") return [{ kind: "cost", id: "" }];

@@ -6,7 +6,6 @@ import {
 } from "../../../../graders/designs/index.ts";
 import { tellingSecondOf } from "../../../ui/incident/incident-figure.tsx";
 import type { Track } from "../../../ui/incident/incident-tracks.ts";
-import { useDispatch } from "../state/use-ui.ts";
 import { useWhiteboard } from "../state/whiteboard.ts";
 import { PEAK_PAGE } from "./choose-evidence.ts";
 import type { EvidenceContext, EvidenceView } from "./evidence-view.ts";
@@ -78,14 +77,12 @@ export function incidentView(
 
 function PolicySwitches({ played }: { readonly played: PlayedIncident }): ReactNode {
   const { subject, sheet } = useWhiteboard();
-  const dispatch = useDispatch();
   const remedies = subject ? remediesFor(subject, played) : [];
   const change = (name: string, value: string): void => {
     // Also write the values that kata assumed for the other switches, or changing one switch would change them too.
     const all = Object.entries(played.policy.assumed);
     const kept = Object.fromEntries(all.filter(([key]) => remedies.some((it) => it.name === key)));
     sheet.edit((text) => withSettings(text, { ...kept, [name]: value }));
-    dispatch.playIncidents();
   };
   if (remedies.length === 0) return null;
   return (

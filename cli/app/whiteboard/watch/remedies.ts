@@ -1,5 +1,4 @@
 import {
-  type ReportedFinding,
   type IncidentResult,
   type Obstacle,
   type PlayedIncident,
@@ -12,7 +11,6 @@ import {
   setPolicy,
   type Subject,
 } from "../../../../graders/designs/index.ts";
-import type { Whiteboard } from "../state/whiteboard.ts";
 
 /** A setting of the policy, as a switch. */
 export interface Remedy {
@@ -40,15 +38,6 @@ const REMEDIES: readonly Remedy[] = [
   { name: "queues", label: "Separate queues", on: "separate", off: "shared" },
   { name: "quota", label: "Quota per sender", on: "sender", off: "none" },
   { name: "timeout", label: "Timeout", on: "1s", off: "none", unit: "how long" },
-];
-
-/** The policy overrides that `switchesCanFix` tries, each with all remedies switched on. */
-const CANDIDATE_POLICIES: readonly Policy[] = [
-  {},
-  { retries: "0", shed: "25ms", breaker: "none" },
-  { retries: "5", backoff: "5s", budget: "none", breaker: "none" },
-  { backoff: "1m", budget: "none", breaker: "none" },
-  { timeout: "100ms" },
 ];
 
 /** Simulates one incident on a worksheet, as the grader does. */
@@ -93,27 +82,4 @@ export function settingIn({ policy, requests }: IncidentResult, { name, on, off 
 
 export function isMet({ exceeded, recoverySeconds }: IncidentResult): boolean {
   return exceeded.length === 0 && recoverySeconds !== null;
-}
-
-/** Whether some setting of the switches lets the design survive the incident. Only a few settings are tried. */
-export function switchesCanFix(subject: Subject, text: string, played: PlayedIncident): boolean {
-  const remedies = remediesFor(subject, played).filter(({ name }) => name !== "timeout");
-  const { worksheet } = readSheet(text);
-  return CANDIDATE_POLICIES.some((numbers) => {
-    const all = Object.fromEntries(remedies.map(({ name, on }) => [name, on]));
-    const policy = printPolicy({ ...played.result.policy, ...all, ...numbers });
-    const playing = playSheet(subject, worksheet, { event: played.id, policy });
-    return "played" in playing && playing.played.some(({ result }) => isMet(result));
-  });
-}
-
-/** Whether a policy change alone can fix an incident's finding. This runs the simulation. */
-export function isFixableByPolicy(
-  { subject, sheet }: Whiteboard,
-  finding: ReportedFinding,
-): boolean {
-  const id = finding.check.split("incident.")[1];
-  if (id === undefined || subject === undefined) return false;
-  const played = playOn(subject, sheet.text, id);
-  return "result" in played && switchesCanFix(subject, sheet.text, played);
 }

@@ -34,7 +34,7 @@ interface Shown {
 }
 
 export interface Evidence {
-  readonly canvas: Pick<EvidenceView, "boxes" | "arrows" | "focus"> & { children?: ReactNode };
+  readonly canvas: Pick<EvidenceView, "boxes" | "arrows" | "focus">;
   readonly tray: ReactNode;
   /** The blocked run on show. */
   readonly blocked?: BlockedRun | undefined;
