@@ -104,7 +104,7 @@ export { arrowLabelIn, labelArrow } from "./sheet/edit/edit-arrows.ts";
 export { removeRow, renameRow } from "./sheet/edit/edit-rows.ts";
 export { findTable, type PlacedTable, tablesIn, writeTable } from "./sheet/edit/edit-tables.ts";
 export { insertBox, splitsArrow } from "./sheet/edit/insert-box.ts";
-export { dropAbandonedArrows } from "./sheet/edit/abandoned-arrows.ts";
+export { dropDirectArrows } from "./sheet/edit/abandoned-arrows.ts";
 export { keepDrawing } from "./sheet/edit/keep-drawing.ts";
 export { countRepair, skipEstimates } from "./sheet/edit/edit-front-matter.ts";
 export {

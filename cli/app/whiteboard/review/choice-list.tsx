@@ -1,12 +1,13 @@
 import { type ReactElement, useId, useState } from "react";
 import {
-  dropAbandonedArrows,
+  dropDirectArrows,
   LETTERS,
   type OpenQuestion,
   SOMETHING_ELSE,
   tickAnswer,
   withEdits,
 } from "../../../../graders/designs/index.ts";
+import { untangled } from "../draw/untangle.ts";
 import { Button } from "../../../ui/parts/button.tsx";
 import { withCode } from "../findings/findings.tsx";
 import { useWhiteboard } from "../state/whiteboard.ts";
@@ -32,7 +33,7 @@ export function QuestionChoices({ question }: { readonly question: OpenQuestion 
     );
   const answers = question.choices.map((choice): Answer => ({
     text: choiceText(question, choice),
-    change: (text) => dropAbandonedArrows(text, withEdits(text, choice.edits)),
+    change: (text) => untangled(text, dropDirectArrows(text, withEdits(text, choice.edits))),
   }));
   return <ChoiceList answers={answers} />;
 }

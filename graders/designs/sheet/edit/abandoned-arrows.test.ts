@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { dropAbandonedArrows } from "./abandoned-arrows.ts";
+import { dropDirectArrows } from "./abandoned-arrows.ts";
 import { plainArrowsOf } from "./board-contents.ts";
 import { readBoard } from "./read-board.ts";
 import { editSketch } from "./sketch.ts";
@@ -17,10 +17,10 @@ test("a balancer takes over every step of the direct arrow, and an arrow without
     () => ({ arrows: [{ from: "Client", to: "API" }, unused] }),
   );
   const balanced = sheet.replace("Client->>API: get", "Client->>LB: get\n  LB->>API: get");
-  expect(plainArrowsOf(readBoard(dropAbandonedArrows(sheet, balanced)))).toEqual([
+  expect(plainArrowsOf(readBoard(dropDirectArrows(sheet, balanced)))).toEqual([
     unused,
     { from: "Client", to: "LB" },
     { from: "LB", to: "API" },
   ]);
-  expect(dropAbandonedArrows(sheet, sheet)).toBe(sheet);
+  expect(dropDirectArrows(sheet, sheet)).toBe(sheet);
 });

@@ -6,11 +6,13 @@ import { lostOf } from "./keep-drawing.ts";
 import { findBox, readBoard } from "./read-board.ts";
 import type { PlainArrow } from "./sketch.ts";
 
-/**
- * Removes the drawn arrows that lost all their steps in an edit. If the edit put a load balancer
- * between two boxes, their remaining direct steps go through the balancer too.
- */
+/** Removes the drawn arrows that lost all their steps in an edit. */
 export function dropAbandonedArrows(before: string, after: string): string {
+  return lostOf(usedIn(before), usedIn(after)).reduce(withoutSketched, after);
+}
+
+/** If an answer put a load balancer between two boxes, routes their remaining direct steps through it too. */
+export function dropDirectArrows(before: string, after: string): string {
   const [old, now] = [usedIn(before), usedIn(after)];
   let result = after;
   for (const { from: balancer, to } of lostOf(now, old)) {
@@ -19,7 +21,7 @@ export function dropAbandonedArrows(before: string, after: string): string {
       if (direct.to === to && now.some((it) => it.from === direct.from && it.to === balancer))
         result = insertBox(result, direct, balancer, TYPED);
   }
-  return lostOf(old, now).reduce(withoutSketched, result);
+  return dropAbandonedArrows(before, result);
 }
 
 function usedIn(text: string): PlainArrow[] {
