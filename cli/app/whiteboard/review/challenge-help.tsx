@@ -73,7 +73,12 @@ function ChangeToMake({
 }): ReactNode {
   const whiteboard = useWhiteboard();
   const { sheet } = whiteboard;
-  if (change?.choice && item.kind === "choose" && item.answerBy === "setting")
+  if (
+    change?.choice &&
+    item.kind === "choose" &&
+    item.answerBy === "setting" &&
+    item.says.rule !== "ask-partition-keys"
+  )
     return <p>This works: {withCode(choiceText(item.question, change.choice))}</p>;
   const { lines = [], phrase } = change ? changeLines(sheet.text, change.changedSheet) : {};
   if (phrase !== undefined)

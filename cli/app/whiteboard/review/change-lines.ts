@@ -8,7 +8,7 @@ import { firstFieldOf } from "../state/graded-parts.ts";
 
 interface Change {
   readonly lines: readonly { readonly text: string; readonly isRemoved: boolean }[];
-  /** The new phrase, if the change only rewords steps. */
+  /** The first new phrase, if the change only rewords steps. */
   readonly phrase: { readonly step: string; readonly text: string } | undefined;
 }
 
@@ -33,7 +33,12 @@ export function changeLines(before: string, after: string): Change {
   const isReworded =
     first?.request !== undefined &&
     added.length === removed.length &&
-    added.every((it, at) => it.text === first.text && it.place === removed[at]?.place);
+    added.every(
+      (it, at) =>
+        it.request !== undefined &&
+        it.place === removed[at]?.place &&
+        removed.every(({ text }) => text !== it.text),
+    );
   return {
     phrase: isReworded
       ? { step: `“${removed[0]?.text || first.place}”`, text: first.text }

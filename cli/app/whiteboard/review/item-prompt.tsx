@@ -149,6 +149,12 @@ function usePrompt(item: OpenItem, { diagram, marks, edit }: StepEditing): Promp
           action: editStep,
           otherAction,
         };
+      if (question.rule === "ask-partition-keys" && box)
+        return {
+          context: "One shard is too small. The partition key decides which shard holds a row.",
+          title: `What is the partition key of ${box.name}?`,
+          form: <SizeForm box={box} asks="partitionKey" />,
+        };
       const form = (
         <>
           <QuestionChoices question={question} />

@@ -1,5 +1,5 @@
 import { useState } from "react";
-import type { OpenItem } from "../../../../graders/designs/index.ts";
+import { diagramAt, type OpenItem } from "../../../../graders/designs/index.ts";
 import { useWhiteboard } from "../state/whiteboard.ts";
 
 /** What the last change to the design did for a challenge that is still open, whose card may otherwise look the same. */
@@ -9,12 +9,21 @@ export function useRerunNotice(items: readonly OpenItem[]): string {
     board.table.map(({ row }) => row),
     board.diagrams.map(({ steps }) => steps.map(({ from, to, text }) => [from, to, text])),
   ]);
-  const problems = items.map(({ says, failure }) => failure?.key ?? says.rule);
+  const problems = items.flatMap((item) => {
+    // One question can be about several steps, which are fixed one by one.
+    const lines = item.kind === "choose" ? item.question.lines : [item.line];
+    const problem = item.failure?.key ?? item.key.replace(/\d/g, "");
+    return lines.map((line = 0) => `${item.kind} ${problem} ${diagramAt(board, line)?.id}`);
+  });
   const [last, setLast] = useState({ design, problems, notice: "" });
   const isSame = problems.join() === last.problems.join();
   if (design !== last.design || !isSame) {
     let notice = isSame ? "your change did not fix this" : "ran again, with a new result";
-    if (problems.length < last.problems.length) notice = `progress: ${problems.length} to go`;
+    if (
+      problems.length < last.problems.length &&
+      problems.every((it) => last.problems.includes(it))
+    )
+      notice = `that worked, ${problems.length} more to go`;
     setLast({ design, problems, notice });
   }
   return items.length === 0 ? "" : last.notice;
