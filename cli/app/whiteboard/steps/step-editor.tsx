@@ -146,7 +146,7 @@ export function StepEditor({ place, onClose, onNoPhrase, tools }: Props): ReactE
         </Button>
         <Button onClick={() => onClose()}>Cancel</Button>
       </footer>
-      {tools && typeof at !== "number" && (
+      {tools && !isChanged && typeof at !== "number" && (
         <StepTools {...tools} place={place} step={at} onEnds={() => showEnds(at.from, at.to)} />
       )}
       {onNoPhrase && (

@@ -136,15 +136,21 @@ export function StepLines({ diagram, marks, editing, onEditing, onNoPhrase }: Pr
   );
 }
 
-/** A step in phrases, with its data in bold. */
+/** A step in phrases, with its data in bold. Of a transaction, the marked part is underlined. */
 function StepText({ place }: { readonly place: LinePlace }): ReactElement {
   const line = lineOf(place);
-  const words = unescaped(printLine(line)).split(/([ ,])/);
-  return (
-    <span translate="no">
-      {words.map((word, at) =>
-        word && line.parts.some(({ data }) => data === word) ? <b key={at}>{word}</b> : word,
-      )}
-    </span>
-  );
+  const parts = unescaped(printLine(line))
+    .split(" + ")
+    .map((text, part, all) => {
+      const words = text
+        .split(/([ ,])/)
+        .map((word, at) =>
+          word && word === line.parts[part]?.data ? <b key={at}>{word}</b> : word,
+        );
+      return [
+        part > 0 && " + ",
+        all.length > 1 && part === place.part ? <u key={part}>{words}</u> : words,
+      ];
+    });
+  return <span translate="no">{parts}</span>;
 }

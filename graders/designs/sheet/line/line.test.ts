@@ -97,6 +97,7 @@ test.each<[string | number, string, string, string[]]>([
     "API->>Pricing: [] book\nPricing->>DB: read trips",
     ["new-box", "new-hop"],
   ],
+  [2, "API -> Worker: get trips", "API->>Worker: [] get trips", ["comment"]],
   [4, "reply", "API-->>Client: reply\nAPI->>Kafka", []],
   [
     "write",

@@ -2,6 +2,7 @@ import { findName } from "../../text/names.ts";
 import { attributeProblem } from "../drawing/attribute-problem.ts";
 import { readPairs } from "../drawing/step-label.ts";
 import { isAccess } from "../drawing/typed-steps.ts";
+import { findBox, readBoard } from "../edit/read-board.ts";
 import { type Phrase, PHRASES } from "../phrases/phrase-table.ts";
 import { leadingPhrase } from "../phrases/read-phrase.ts";
 import { dataAt, readOperation } from "./read-operation.ts";
@@ -35,7 +36,8 @@ export function tidyLine(typed: string): string {
     .replaceAll("’", "'")
     .replace(/\s+/g, " ")
     .trim()
-    .replace(/\.$/, "");
+    .replace(/\.$/, "")
+    .replace(/^loop (every \S+) (.+?)(?: end)?$/, "$2, $1");
 }
 
 /** Reads a line. Without an operation, its phrases are added to what the step already says. */
@@ -53,12 +55,16 @@ export function readLine(typed: string, place: LinePlace): TypedLine {
     unread: [],
     names: [],
   };
+  // On a call to another server, "get followers" is a label and not a read.
+  const callsServer =
+    from && from !== to && findBox(readBoard(place.text), to)?.capacity.role === "logic";
   let part: LinePart | undefined;
   for (const piece of label.split("+").map((it) => it.trim().replace(/(?<=\S)\[/, " ["))) {
     const isFurtherData =
       isAccess(part?.verb) && findName([...dataAt(place), "outbox"], piece.split(/[ ,]/)[0] ?? "");
     const operation = readOperation(isFurtherData ? `${part?.verb} ${piece}` : piece, place);
-    if (operation !== undefined) {
+    const isOperation = operation !== undefined && !(callsServer && isAccess(operation.part.verb));
+    if (isOperation) {
       line.parts.push((part = operation.part));
       line.to = operation.box ?? line.to;
     } else if (part === undefined) {
@@ -70,7 +76,7 @@ export function readLine(typed: string, place: LinePlace): TypedLine {
       };
       if (line.parts.length === 0) line.parts.push(part);
     }
-    readDetails(operation?.rest ?? piece, part, line, place);
+    readDetails(isOperation ? operation.rest : piece, part, line, place);
   }
   if (arrow.endsWith(")")) line.timing.set("async", "yes");
   return line;
