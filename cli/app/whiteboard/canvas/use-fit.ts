@@ -90,6 +90,8 @@ export function useFit(
     const newest = lost.at(-1)?.name ?? "";
     const caller = arrows.find(({ to }) => to === newest)?.from ?? newest;
     const shown = width < NARROW_PX ? [caller, newest] : focus;
+    // The shared view may no longer show the boxes that changed in another view.
+    if (!isShared) kept.current = undefined;
     keep(kept.current?.view);
     if (isTidy) fit(false);
     else if (isCompact) fit(true);
