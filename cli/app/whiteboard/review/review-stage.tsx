@@ -46,7 +46,12 @@ function Challenges(): ReactElement {
   const isExperiment = view.isExperiment === true;
   const finding =
     item?.findings.find(({ assumes }) => assumes) ?? item?.failure?.finding ?? item?.findings[0];
-  const evidence = useEvidence({ challenge: entry?.challenge, finding, isExperiment });
+  const evidence = useEvidence({
+    challenge: entry?.challenge,
+    finding,
+    line: item?.line,
+    isExperiment,
+  });
 
   const show = (shown: View): void => {
     dispatch.deselectBox();

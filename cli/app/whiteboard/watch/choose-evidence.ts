@@ -67,9 +67,18 @@ export function pageOfFinding(
   const route =
     atStep ??
     blueprint.route(requestOf(blueprint, finding)) ??
-    blueprint.routes.find((it) => it.line === line) ??
+    blueprint.routes.find((it) => it.line === line || (it.request && names.includes(it.request))) ??
     blueprint.routes.find(({ hops }) => hops.some(({ name }) => names.includes(name)));
   return route && routePage(check === "latency" ? "latency" : "path", route);
+}
+
+/** The path of the request or the job that has this line. */
+export function pageOfLine(
+  { blueprint }: Calculation,
+  line: number | undefined,
+): EvidencePage | undefined {
+  const route = blueprint.routes.find((it) => [it, ...it.hops].some((at) => at.line === line));
+  return route && routePage("path", route);
 }
 
 /** What a challenge has withstood, in the order of what it covers, or else the paths of its requests. */

@@ -54,7 +54,8 @@ export function loadView(context: EvidenceContext, page: LoadPage): EvidenceView
   if (isAboutStorage) figure = `${name} is ${percent(fullness)} full.`;
   if (own && share <= 1) figure = statementOf(inOwnWords(blueprint, own));
   const hotKey = blueprint.task.hotKeys.find((it) => it.request === scenario.hotRequest);
-  const isWithin = state !== undefined && finding === undefined && Math.max(share, fullness) <= 1;
+  const isWithin =
+    run?.report.design?.isComputed && state && !finding && Math.max(share, fullness) <= 1;
   return {
     ...looks,
     tone: own && !own.isQuestion ? "bad" : share > 1 ? "warn" : isWithin ? "good" : undefined,
@@ -86,7 +87,8 @@ function loadBars(
   const capacity = sum(sources.map(({ amount }) => amount)) / (state?.use.share ?? 0);
   return (
     <Bars bars={bars} format={format} limit={limit}>
-      {largest.hop && `Largest step (${hopText(largest.hop)}): ${largest.arithmetic()}. `}
+      {largest.hop &&
+        `${percent(largest.share)} of this load is one step, “${hopText(largest.hop)}”: ${largest.arithmetic()}. `}
       {machineLimit(box, largest.resource)}
       {capacity < Infinity &&
         ` With this mix of requests, the box is full at ${amountText(capacity, largest.resource)}.`}{" "}

@@ -13,6 +13,7 @@ import {
   type EvidencePage,
   keyOf,
   pageOfFinding,
+  pageOfLine,
   pagesOfChallenge,
   PEAK_PAGE,
   traitsOf,
@@ -30,6 +31,8 @@ import { replayTimeline, replayView } from "./replay-view.tsx";
 interface Shown {
   readonly challenge?: ChallengeVerdict | undefined;
   readonly finding?: ReportedFinding | undefined;
+  /** The line of a step or a request that kata asks about without a finding. */
+  readonly line?: number | undefined;
   readonly isExperiment?: boolean;
 }
 
@@ -45,11 +48,11 @@ const NARROW = "(width < 1200px)";
 /** The evidence for a finding or a challenge: what the tray holds, and how the board looks with it. */
 export function useEvidence({ isExperiment = false, ...shown }: Shown): Evidence {
   const whiteboard = useWhiteboard();
-  const { challenge, finding } = isExperiment ? {} : shown;
+  const { challenge, finding, line } = isExperiment ? {} : shown;
   const context = useMemo(() => contextOf(whiteboard, finding), [whiteboard, finding]);
   const pages = useMemo(
-    () => (context ? pagesOf(context, challenge, isExperiment) : []),
-    [context, challenge, isExperiment],
+    () => (context ? pagesOf(context, { challenge, line, isExperiment }) : []),
+    [context, challenge, line, isExperiment],
   );
   const [page, turnTo] = usePage(pages, challenge?.id ?? finding?.check ?? "", context?.finding);
   const incident = useIncident(page.kind === "incident" ? page.id : undefined);
@@ -113,13 +116,12 @@ function contextOf(
 
 function pagesOf(
   { whiteboard, calculation, finding }: EvidenceContext,
-  challenge: ChallengeVerdict | undefined,
-  isExperiment: boolean,
+  { challenge, line, isExperiment }: Shown,
 ): EvidencePage[] {
   const incidents = Object.keys(calculation.blueprint.task.incidents ?? {});
   if (isExperiment)
     return [PEAK_PAGE, ...incidents.map((id) => ({ kind: "incident", id }) as const)];
-  const page = finding && pageOfFinding(calculation, finding);
+  const page = finding ? pageOfFinding(calculation, finding) : pageOfLine(calculation, line);
   if (page !== undefined) return [page];
   return challenge ? pagesOfChallenge(whiteboard, calculation, challenge) : [];
 }
