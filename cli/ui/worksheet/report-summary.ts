@@ -40,13 +40,13 @@ export function helpTexts({
   estimates,
 }: WorksheetReport): string[] {
   const repairs = repairsByKata === 1 ? "1 repair" : `${repairsByKata} repairs`;
-  const hasSkipped =
-    areEstimatesSkipped === true && estimates.rows.some(({ status }) => status === "blank");
+  const blank = estimates.rows.filter(({ status }) => status === "blank").length;
   return [
     repairsByKata > 0 &&
       `kata showed you ${repairs}. That costs no points, but nobody will do it in an interview.`,
-    hasSkipped &&
-      "You skipped estimates. A pass does not require them, but their points are missing from your total.",
+    areEstimatesSkipped === true &&
+      blank > 0 &&
+      `You skipped ${blank} of ${estimates.rows.length} estimates. That costs points, but not the pass.`,
   ].filter((it) => it !== false);
 }
 

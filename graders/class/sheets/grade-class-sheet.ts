@@ -22,7 +22,7 @@ const NOTES = {
   incomparable: (points: number): string =>
     `It has ${points} points on its own terms, which do not count. Hand in a sheet of today's task instead.`,
   teachersAssumptions: "The sheet was graded with the assumptions that the teacher has set.",
-  skipped: "The estimates were skipped, and earn nothing.",
+  skipped: "The blank estimates were skipped, and earn nothing.",
   repairs: (count: number): string =>
     count === 1
       ? "The sheet says that kata showed its author 1 repair."

@@ -148,7 +148,7 @@ function sourceOf(lines: readonly NumberedLine[]): string {
 function incidentRows({ incidents = {} }: DesignTask, figures: TaskFigures): string[] {
   return Object.values(incidents).map(
     (incident) =>
-      `**Incident${incident.isVital ? "" : " (optional)"}.** ${incident.story} ${limitsOf(incident, figures)}`,
+      `**Incident${incident.isVital ? "" : " (for points only)"}.** ${incident.story} ${limitsOf(incident, figures)}`,
   );
 }
 

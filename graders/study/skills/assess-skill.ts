@@ -91,12 +91,14 @@ export function isGoodDesign({ source, score, weight }: WeighedEvidence): boolea
 }
 
 /**
- * The skills that need work come first, and then the others with a score below the strong mark,
+ * A skill whose latest work needed help comes first. The skills that need work follow,
+ * and then the others with a score below the strong mark,
  * lowest score first. After those comes the skill with the least evidence, and last the strong ones.
  */
 export function weakestSkill(skills: readonly Assessment[]): Skill | undefined {
   if (skills.every(({ weight }) => weight === 0)) return undefined;
-  const first = ({ standing }: Assessment): number => Number(standing === "needs-work");
+  const first = ({ standing, evidence: [latest] }: Assessment): number =>
+    latest?.withHelp && !latest.discounts.includes("old") ? 2 : Number(standing === "needs-work");
   const last = ({ standing }: Assessment): number => Number(standing === "strong");
   const capped = ({ standing, percent }: Assessment): number =>
     Math.min(percent ?? 100, standing === "strong" ? 100 : LIMITS.strongPercent);

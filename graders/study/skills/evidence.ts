@@ -33,6 +33,8 @@ export interface Trial {
   readonly lesson?: Lesson | undefined;
   /** Whether the user had kata explain its challenge. */
   readonly withHelp?: true | undefined;
+  /** Whether the sheet has passed it since. The score stays that of the first try. */
+  readonly isFixed?: true;
 }
 
 /** What one piece of the user's work says about one skill. */
@@ -46,6 +48,8 @@ export interface Evidence {
   /** How much of it was right, from 0 to 1. */
   readonly score: number;
   readonly discounts: readonly Discount[];
+  /** Whether a challenge of the skill needed help, even after the first try. */
+  readonly withHelp?: true;
   readonly trials?: readonly Trial[];
 }
 

@@ -59,9 +59,14 @@ test("a sheet is submitted in Review alone: as it opens, after each answer, and 
   show("answer", true, 2_000);
   document.body.appendChild(document.createElement("input")).focus();
   show("half a figure", true, 60_000);
+  show("typed step", true, 60_000);
+  document.querySelector("input")!.blur();
+  vi.advanceTimersByTime(2_000);
+  show("before closing the tab", true, 0);
+  document.dispatchEvent(new Event("visibilitychange"));
   show("figure", true, 0);
   show("figure", false, 0);
   show("half repaired", false, 60_000);
   unmount();
-  expect(submitted).toEqual(["drawn", "answer", "figure"]);
+  expect(submitted).toEqual(["drawn", "answer", "typed step", "before closing the tab", "figure"]);
 });

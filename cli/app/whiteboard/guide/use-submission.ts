@@ -7,7 +7,7 @@ const DEBOUNCE_MS = 1_500;
 /** @param isGuided whether the guide has led the user this far */
 export type OnSubmit = (isGuided: boolean) => void;
 
-/** Submits a sheet when its review opens, and after each answer in that review, but never in the middle of typing. */
+/** Submits a sheet when its review opens, closes or is hidden, and after each edit in that review, once typing has ended. */
 export function useSubmission(text: string, isInReview: boolean, onSubmit: () => void): void {
   const submitted = useRef<string>(undefined);
   const submit = useStableCallback((): void => {
@@ -17,12 +17,16 @@ export function useSubmission(text: string, isInReview: boolean, onSubmit: () =>
   useEffect(() => {
     if (!isInReview) return undefined;
     submit();
-    return submit;
+    document.addEventListener("visibilitychange", submit);
+    return () => {
+      document.removeEventListener("visibilitychange", submit);
+      submit();
+    };
   }, [isInReview, submit]);
   useEffect(() => {
     if (!isInReview) return undefined;
-    const timer = setTimeout(() => isTyping() || submit(), DEBOUNCE_MS);
-    return () => clearTimeout(timer);
+    const timer = setInterval(() => isTyping() || submit(), DEBOUNCE_MS);
+    return () => clearInterval(timer);
   }, [text, isInReview, submit]);
 }
 

@@ -67,7 +67,8 @@ export function ScopeStage(): ReactElement {
         )}
         <div>
           <h2>
-            Estimates <small>optional</small>
+            Estimates{" "}
+            <small>{run && `${run.report.estimates.of} points, `}not needed to pass</small>
           </h2>
           <div className="draw-chips" role="group" aria-label="Estimates">
             {estimates.map(({ id, label }, at) => (

@@ -74,8 +74,8 @@ function EstimatesNote(): ReactNode {
   if (report?.areEstimatesSkipped === true)
     return (
       <p className="soft">
-        You skipped estimates, so a pass does not need them. To earn their points after all, show
-        how each figure follows from the assumptions.
+        A blank estimate costs points, but not the pass. To earn the points, show how each figure
+        follows from the assumptions.
       </p>
     );
   return (

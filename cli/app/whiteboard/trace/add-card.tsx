@@ -37,7 +37,7 @@ export function AddCard({ requests, onAddData, onRelay, onClose }: Props): React
           className="trace-choice"
           onClick={() => select(request.id)}
         >
-          <span>{labelOf(whiteboard, request)}</span> <small>optional</small>
+          <span>{labelOf(whiteboard, request)}</span> <small>optional, earns points</small>
         </button>
       ))}
       <button type="button" className="trace-choice" onClick={startJob}>

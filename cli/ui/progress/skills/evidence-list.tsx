@@ -54,7 +54,7 @@ function Piece({ piece }: { readonly piece: WeighedEvidence }): ReactNode {
   );
 }
 
-function TrialLine({ label, request, score, finding, lesson }: Trial): ReactNode {
+function TrialLine({ label, request, score, finding, lesson, isFixed }: Trial): ReactNode {
   const hasPages = use(HrefContext) !== undefined;
   const section = lesson === undefined || !hasPages ? undefined : LESSONS[lesson];
   return (
@@ -65,6 +65,7 @@ function TrialLine({ label, request, score, finding, lesson }: Trial): ReactNode
       <div>
         {withCode(label)}
         {request && <span className="soft"> · {request}</span>}
+        {isFixed && <span className="soft"> · fixed since</span>}
         {finding && (
           <p>
             {withCode(finding)}{" "}

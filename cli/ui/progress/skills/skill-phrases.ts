@@ -86,11 +86,11 @@ export function recordOf({ evidence }: SkillReport): string[] {
     const { length: count } = pieces;
     const right = pieces.filter(({ score }) => 100 * score >= LIMITS.strongPercent).length;
     if (count === 0) return [];
-    if (count === 1)
-      return right === 1 ? `Right in your last ${one}` : `Missed in your last ${one}`;
+    const missed = pieces.every(isFixed) ? "Fixed after review" : "Missed";
+    if (count === 1) return `${right === 1 ? "Right" : missed} in your last ${one}`;
     if (right === count) return `Right in your last ${count} ${several}`;
     return right === 0
-      ? `Missed in your last ${count} ${several}`
+      ? `${missed} in your last ${count} ${several}`
       : `Right in ${right} of ${count} ${several}`;
   });
 }
@@ -111,9 +111,15 @@ function outlookText({ standing, isRefresherDue, percent }: SkillReport): string
     : "To make it strong, get it right in more designs, of different systems.";
 }
 
-export function resultText({ score, origin, trials = [] }: WeighedEvidence): string {
+function isFixed({ trials }: WeighedEvidence): boolean {
+  return trials?.every((it) => it.score === 1 || it.isFixed) === true;
+}
+
+export function resultText(piece: WeighedEvidence): string {
+  const { score, origin, trials = [], withHelp } = piece;
   if (origin.kind === "kata") return score === 1 ? "Solved" : "Gave up";
-  if (score === 1) return "Right";
+  if (score === 1) return withHelp ? "Right, with help" : "Right";
+  if (isFixed(piece)) return "Fixed after review";
   const right = trials.filter((it) => it.score === 1).length;
   if (right > 0) return `${right} of ${trials.length} right`;
   return score === 0 ? "Missed" : "Partly right";

@@ -8,6 +8,7 @@ import { SHORTENER } from "../../../fixtures/round-sheets.ts";
 import { SHEET } from "../../../fixtures/whole-shortener.ts";
 import { readReadiness, recordSheet } from "../../index.ts";
 import { judgeSheet } from "./judge-sheet.ts";
+import { skipEstimates } from "../../../designs/sheet/edit/edit-front-matter.ts";
 
 const inEdition = (edition: number): string =>
   SHEET.replace(/^edition: .*/m, `edition: ${edition}`);
@@ -17,8 +18,8 @@ function raceIn(edition: number): string {
   return challengesOf(task).find(({ skill }) => skill === "races")!.id;
 }
 
-/** The evidence by skill, after these versions of a sheet have been graded. */
-async function evidenceAfter(...texts: string[]) {
+/** Progress after these versions of a sheet have been graded. */
+async function readinessAfter(...texts: string[]) {
   const cwd = folderWith({ ".kata/first-designs.ndjson": "" });
   const ctx = {
     cwd,
@@ -28,14 +29,18 @@ async function evidenceAfter(...texts: string[]) {
     now: () => new Date(2027, 0, 2),
   };
   for (const text of texts) await recordSheet(ctx, cwd, { system: SHORTENER.slug, text });
-  const { skills } = await readReadiness(ctx);
+  return readReadiness(ctx);
+}
+
+async function evidenceAfter(...texts: string[]) {
+  const { skills } = await readinessAfter(...texts);
   return Object.fromEntries(skills.map(({ skill, evidence }) => [skill, evidence[0]]));
 }
 
 test.for([
   ["passed", ", mode=insert", [1]],
   ["failed", ", mode=overwrite", [0]],
-  ["needs an answer", "", []],
+  ["needs an answer", "", [0.5]],
 ] as const)("a challenge that %s replaces the trials of its checks", ([, mode, scores]) => {
   const sheet = parseWorksheet(inEdition(4).replace(", mode=insert", mode));
   const trials = judgeSheet(SHORTENER, sheet, true).trials.filter(({ skill }) => skill === "races");
@@ -53,4 +58,36 @@ test.for([3, 4])("in edition %i, help halves the evidence of its skill only", as
 test("a mistake counts once if its sheet moves to edition 4", async () => {
   const texts = [3, 4].map((it) => inEdition(it).replace("mode=insert", "mode=overwrite"));
   expect((await evidenceAfter(...texts))["races"]?.trials).toMatchObject([{ score: 0 }]);
+});
+
+const SOUND = inEdition(4);
+const SILENT = SOUND.replace(", mode=insert", "");
+const RACING = SOUND.replace("mode=insert", "mode=overwrite");
+
+test.for([
+  [[SILENT, SOUND], 0.5, true],
+  [[SILENT, RACING, SOUND], 0, true],
+  [[RACING, SOUND, SILENT], 0, undefined],
+] as const)(
+  "a race keeps its worst score, and says whether it is fixed: %#",
+  async ([texts, score, isFixed]) => {
+    const { trials } = (await evidenceAfter(...texts))["races"]!;
+    expect(trials!.map((it) => [it.score, it.isFixed])).toEqual([[score, isFixed]]);
+  },
+);
+
+test("a challenge that passed with help brings its skill back in the drills", async () => {
+  // The wrong estimates make another skill weaker.
+  const focusAfter = async (...texts: string[]) =>
+    (await readinessAfter(...texts.map((it) => it.replace(/40\/s|6 TB|35 GB/g, "999$&")))).focus
+      .tomorrow;
+  const helped = `${SOUND}\n## Challenges\n\nhelp ${raceIn(4)}\n`;
+  expect(await focusAfter(SILENT, SOUND)).toBe("estimating");
+  expect(await focusAfter(SILENT, helped)).toBe("races");
+  expect(await focusAfter(helped)).toBe("races");
+});
+
+test("the estimates that were answered count, although others were skipped", async () => {
+  const { estimating } = await evidenceAfter(skipEstimates(SOUND.replace("35 GB", "")));
+  expect(estimating?.trials).toHaveLength(2);
 });

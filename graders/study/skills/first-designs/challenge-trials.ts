@@ -6,8 +6,11 @@ import { CHALLENGES_DECIDE } from "../../../designs/task/editions/task-in-editio
 import type { Trial } from "../evidence.ts";
 import { type DrawnDesign, failure, isMistake } from "./drawn-design.ts";
 
+/** A challenge that breaks only under kata's assumption: its author left the detail out, but wrote nothing wrong. */
+const SCORE_IF_UNSTATED = 0.5;
+
 /**
- * A trial for each challenge that has passed or failed, and the trials of the checks that no challenge covers. A sheet of
+ * A trial for each challenge that has passed or broken, and the trials of the checks that no challenge covers. A sheet of
  * an older edition keeps a trial per check, so that its author's progress stays as it was.
  */
 export function withChallengeTrials(
@@ -39,6 +42,11 @@ function challengeTrials(design: DrawnDesign): Trial[] {
       ({ request = "" }) => requests.length === 0 || requests.includes(request),
     );
     if (state === "passed" && isOwn) trials.push({ ...trial, score: 1 });
+    const attack = verdict.checks
+      .flatMap(({ faults }) => faults)
+      .find((it) => it.challenge === id && it.assumes)?.assumes;
+    if (state === "needs-answer" && isOwn && attack !== undefined)
+      trials.push({ ...trial, ...failure(attack), score: SCORE_IF_UNSTATED });
     const mistake = findings.find((finding) => {
       const route = ownRequests.find(({ hops }) => hops.some(({ line }) => line === finding.line));
       const isDrawn = verdict.isComputed || route !== undefined;

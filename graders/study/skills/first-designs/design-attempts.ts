@@ -34,14 +34,15 @@ export function attemptsOf(log: readonly DesignEvent[]): Attempt[] {
   return attempts;
 }
 
-/** The trials that have no result yet in this attempt, and those that fail after they had passed. */
+/** The trials that have no result yet in this attempt, and those that do worse than before. */
 export function untried(attempt: Attempt | undefined, trials: readonly Trial[]): Trial[] {
   const known = trialsOf(attempt);
   const isNew = ({ id, score }: Trial): boolean =>
-    known.every((it) => it.id !== id || (isProvisional(it) && score === 0));
+    known.every((it) => it.id !== id || (it.skill !== "estimating" && score < it.score));
   // A mistake may have been logged for its check, before the sheet had this challenge.
   const isLogged = (trial: Trial): boolean =>
     isChallengeItem(trial) &&
+    trial.score === 0 &&
     known.some((it) => it.finding !== undefined && it.finding === trial.finding);
   return trials.filter((it) => isNew(it) && !isLogged(it));
 }
@@ -53,14 +54,22 @@ export function withdrawnBy(attempt: Attempt | undefined, now: readonly Trial[])
     .map(({ id }) => id);
 }
 
-/** The attempt's entries without the passes that have failed since, or are open again. */
+/** The trials that pass now, but did not earlier in the attempt. */
+export function fixedBy(attempt: Attempt | undefined, now: readonly Trial[]): Trial[] {
+  const missed = trialsOf(attempt).filter(({ score }) => score < 1);
+  return now.filter(({ id, score }) => score === 1 && missed.some((it) => it.id === id));
+}
+
+/** The attempt's entries with the worst result of each trial, and without the passes that are open again. */
 export function standingEntries(attempt: Attempt): Judged[] {
-  const failed = trialsOf(attempt).flatMap(({ id, score }) => (score === 0 ? id : []));
-  const lost = new Set([...failed, ...(attempt.entries.at(-1)?.withdrawn ?? [])]);
-  return attempt.entries.map((entry) => ({
-    ...entry,
-    trials: entry.trials.filter((it) => !isProvisional(it) || !lost.has(it.id)),
-  }));
+  const { withdrawn = [], fixed = [] } = attempt.entries.at(-1) ?? {};
+  const all = trialsOf(attempt);
+  const stands = (trial: Trial): boolean =>
+    !(isProvisional(trial) && withdrawn.includes(trial.id)) &&
+    all.every(({ id, score }) => id !== trial.id || score >= trial.score);
+  const marked = (trial: Trial): Trial =>
+    fixed.some(({ id }) => id === trial.id) ? { ...trial, isFixed: true } : trial;
+  return attempt.entries.map((it) => ({ ...it, trials: it.trials.filter(stands).map(marked) }));
 }
 
 /** A check may have passed only because the part that breaks it was not there yet. An estimate stands alone. */

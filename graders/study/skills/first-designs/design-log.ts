@@ -25,6 +25,8 @@ export interface Judged extends Dated {
   readonly trials: readonly Trial[];
   /** The IDs of all earlier trials that passed, but that the sheet does not bear out any more. */
   readonly withdrawn?: readonly string[] | undefined;
+  /** The earlier mistakes that the sheet has fixed, as the trials that now pass. */
+  readonly fixed?: readonly Trial[] | undefined;
   /** The share of the task's requests that are complete, from 0 to 1. */
   readonly drawnShare?: number | undefined;
   /** Whether kata had given a hint or shown a repair. */
@@ -70,8 +72,10 @@ function parseEvent(line: string): DesignEvent | undefined {
     const event: DesignEvent = { ...fields, at };
     if (event.kind !== "judged")
       return ["begun", "answer-seen"].includes(event.kind) ? event : undefined;
-    const { title, folder = "", trials, withdrawn = [] } = event;
-    return Array.isArray(withdrawn) && areTexts(title, folder) && trials.every(isTrial)
+    const { title, folder = "", trials, withdrawn = [], fixed = [] } = event;
+    return Array.isArray(withdrawn) &&
+      areTexts(title, folder) &&
+      [...trials, ...fixed].every(isTrial)
       ? { ...event, trials: trials.map(withKnownLesson) }
       : undefined;
   } catch {

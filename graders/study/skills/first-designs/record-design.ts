@@ -3,7 +3,7 @@ import { join } from "node:path";
 import type { Context } from "../../../model/context.ts";
 import { SILENT } from "../../../model/silent.ts";
 import { STATE } from "../../../records/workspace.ts";
-import { attemptsOf, isDrawnIn, untried, withdrawnBy } from "./design-attempts.ts";
+import { attemptsOf, fixedBy, isDrawnIn, untried, withdrawnBy } from "./design-attempts.ts";
 import { logDesignEvent, readDesignLog } from "./design-log.ts";
 
 type Caller = Pick<Context, "now" | "stderr">;
@@ -50,14 +50,23 @@ export async function recordSheet(
   const trials = untried(attempt, judged.trials);
   // A sheet that was emptied, or replaced with ours, says nothing about the design that it held.
   const isGone = judged.isCopy === true || (judged.trials.length === 0 && judged.drawnShare === 0);
-  const { withdrawn = [], drawnShare } = isGone
+  const {
+    withdrawn = [],
+    fixed = [],
+    drawnShare,
+  } = isGone
     ? { ...last }
-    : { ...judged, withdrawn: withdrawnBy(attempt, judged.trials) };
+    : {
+        ...judged,
+        withdrawn: withdrawnBy(attempt, judged.trials),
+        fixed: fixedBy(attempt, judged.trials),
+      };
   const hasChanged =
     last !== undefined &&
-    (drawnShare !== last.drawnShare || withdrawn.join() !== (last.withdrawn ?? []).join());
+    JSON.stringify([drawnShare, withdrawn, fixed]) !==
+      JSON.stringify([last.drawnShare, last.withdrawn ?? [], last.fixed ?? []]);
   if (trials.length > 0 || hasChanged)
-    logDesignEvent(ctx, workspace, { ...judged, at, trials, withdrawn, drawnShare });
+    logDesignEvent(ctx, workspace, { ...judged, at, trials, withdrawn, fixed, drawnShare });
 }
 
 /** The user looks at our answer, so what they submit later counts for less. */

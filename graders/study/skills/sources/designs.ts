@@ -73,10 +73,12 @@ function evidenceOf(attempt: Attempt, discountsOf: (entry: Judged) => Discount[]
     // A challenge groups several checks.
     if (isFlawless && trials.length < ENOUGH_CHECKS && !trials.some(isChallengeItem))
       discounts.push("few-checks");
+    const tried = attempt.entries.flatMap((it) => [...it.trials, ...(it.fixed ?? [])]);
+    const withHelp = tried.some((it) => it.skill === skill && it.withHelp);
     return counted.slice(-1).map(({ system, title, folder, at }): Evidence => {
       const origin: Evidence["origin"] =
         folder === undefined ? { kind: "design", system } : { kind: "round", folder };
-      return { skill, at, title, origin, score, discounts, trials };
+      return { skill, at, title, origin, score, discounts, trials, ...(withHelp && { withHelp }) };
     });
   });
 }

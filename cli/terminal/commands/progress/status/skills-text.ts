@@ -77,9 +77,9 @@ export function skillText(report: SkillReport, screen: Screen): string {
 function pieceText(piece: WeighedEvidence, { columns, color }: Screen): string {
   const { bold, dim } = createStyle(color);
   const { date, title, origin, trials = [] } = piece;
-  const lines = trials.map(({ label, request, score, finding = "" }) => {
+  const lines = trials.map(({ label, request, score, finding = "", isFixed }) => {
     const subject = request === undefined ? label : `${label} (${request})`;
-    const text = `${score === 1 ? "Right" : "Missed"}: ${subject}\n${finding}`;
+    const text = `${score === 1 ? "Right" : isFixed ? "Fixed" : "Missed"}: ${subject}\n${finding}`;
     return wrap(withoutControls(text).trimEnd(), columns, "  ", "    ");
   });
   const notes = [countsText(piece), `Open: ${withoutControls(placeOf(origin).command)}`];
