@@ -1,11 +1,11 @@
 /** How ticket booking reserves a seat if it looks first, and then writes. */
-export const RACING_STEPS: readonly string[] = [
+const RACING_STEPS: readonly string[] = [
   "Booking service->>Booking DB: read seats",
   "Booking service->>Booking DB: write seats [guard=check]",
 ];
 
 /** The conditional write that our answer has instead. */
-export const SAFE_STEP = "Booking service->>Booking DB: write seats [guard=state]";
+const SAFE_STEP = "Booking service->>Booking DB: write seats [guard=state]";
 
 /** Plants the race in our answer sheet for ticket booking. */
 export function withRace(answerSheet: string): string {

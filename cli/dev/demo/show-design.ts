@@ -2,11 +2,14 @@ import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { EXIT } from "../../../graders/model/exit-code.ts";
 import type { DemoTerminal } from "./demo-terminal.ts";
-import { RACING_STEPS, SAFE_STEP, withRace } from "./racing-sheet.ts";
 
 const SHEET = "tickets.md";
+/** The step of our answer that holds a seat. */
+const OUR_STEP = /Booking service->>Booking DB: write seats .*/;
+const PLAIN_STEP = "Booking service->>Booking DB: update seats";
+const FIXED_STEP = `${PLAIN_STEP} only if status is unchanged`;
 
-/** The demo's second half: a design's race is replayed, and then fixed. */
+/** The demo's second half: a challenge breaks under kata's assumption, and one phrase blocks that run. */
 export function showDesign(terminal: DemoTerminal): void {
   const file = join(terminal.folder, SHEET);
 
@@ -14,15 +17,14 @@ export function showDesign(terminal: DemoTerminal): void {
   terminal.run(`worksheet ticket-booking --for answers --out ${SHEET}`, EXIT.ok);
   const answerSheet = readFileSync(file, "utf8");
 
-  terminal.say(
-    "5. Suppose it checks that a seat is free, and then takes it. kata replays the race.",
-  );
-  terminal.showEdit([SAFE_STEP], RACING_STEPS);
-  writeFileSync(file, withRace(answerSheet));
-  terminal.run(`worksheet grade ${SHEET}`, EXIT.failed, ["Next step"]);
+  terminal.say("5. Suppose a step does not say how it takes a seat. kata assumes a plain write.");
+  terminal.showEdit([], [PLAIN_STEP]);
+  writeFileSync(file, answerSheet.replace(OUR_STEP, PLAIN_STEP));
+  terminal.run(`worksheet grade ${SHEET}`, EXIT.failed, ["Challenges", "Next step"]);
 
-  terminal.say("6. The fix: one write that succeeds only while the seat is free.");
-  terminal.showEdit(RACING_STEPS, [SAFE_STEP]);
-  writeFileSync(file, answerSheet);
+  terminal.say("6. One phrase fixes the step, and the same run is blocked.");
+  terminal.showEdit([PLAIN_STEP], [FIXED_STEP]);
+  writeFileSync(file, answerSheet.replace(OUR_STEP, FIXED_STEP));
+  terminal.run(`worksheet grade ${SHEET} --replay sameSeat`, EXIT.ok);
   terminal.run(`worksheet grade ${SHEET}`, EXIT.ok, ["Challenges"]);
 }

@@ -24,7 +24,7 @@ test("the demo shows both halves, with the grade that the README quotes", () => 
   const { stdout, status } = spawnSync(process.execPath, [demo], { env, encoding: "utf8" });
   // A busy machine does not measure the budgets, so only the properties are certain.
   expect(stdout).toMatch(
-    /Score 0\/100[^]*properties 70\/70[^]*A and B both believe[^]*passes: 100/,
+    /Score 0\/100[^]*properties 70\/70[^]*A and B both believe[^]*0 rows[^]*passes: 100/,
   );
   for (const part of quotedOutput("grade")) expect(stdout).toContain(part);
   expect(status).toBe(0);

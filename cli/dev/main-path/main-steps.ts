@@ -59,7 +59,8 @@ export const MAIN_STEPS = {
     const command = find(/(?<=^Grade: +)\S.*/m, written);
     copyFileSync(join(PACKAGE_ROOT, "templates/worksheets/example.md"), join(candidate.dir, sheet));
     const graded = candidate.paste([EXIT.ok], command);
-    return `${command}: ${find(/(?<=This design passes: )[\d.]+ of \d+/, graded)}`;
+    const challenges = find(/^(\d) of \1 challenges passed/m, graded);
+    return `${command}: ${challenges}, ${find(/(?<=This design passes: )[\d.]+ of \d+/, graded)}`;
   },
 } as const;
 
