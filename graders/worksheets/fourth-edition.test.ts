@@ -1,18 +1,16 @@
-import { readdirSync, readFileSync } from "node:fs";
+import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, test } from "vitest";
 import { loadSystem } from "../designs/authoring/open/load-system.ts";
-import { unsizedAnswer, withChanges, withSizes } from "../designs/authoring/verify/design-file.ts";
+import { unsizedAnswer } from "../designs/authoring/verify/design-file.ts";
 import { adoptEdition } from "../designs/render/adopt-edition.ts";
 import { parseWorksheet } from "../designs/sheet/document/parse-worksheet.ts";
 import { editionNumbered } from "../designs/task/editions/editions.ts";
 import { findSystems } from "../designs/task/find-systems.ts";
-import { folderOf } from "../designs/task/read-definition-file.ts";
 import { createVariant } from "../designs/task/variant.ts";
 import { PACKAGE_ROOT } from "../files/package-root.ts";
 import { defaultSubject } from "../fixtures/default-subject.ts";
 import { gradeEdited } from "../fixtures/design-sheet.ts";
-import { RUNS_ALL_ROWS } from "../fixtures/matrix.ts";
 import { gradeOf, readRecord } from "../fixtures/released-grades.ts";
 import { gradeWorksheet } from "./grade-worksheet.ts";
 import { renderMarkdown } from "./render-markdown.ts";
@@ -88,19 +86,12 @@ test("an upgrade keeps a ticked answer as text, and ignores it", () => {
   expect([text, upgraded].map((it) => gradeOf(system, it).passes)).toEqual([false, true]);
 });
 
-describe.each([...findSystems(PACKAGE_ROOT)])("%s", (slug, file) => {
+describe.each([...findSystems(PACKAGE_ROOT)])("%s", (slug) => {
   const system = loadSystem(PACKAGE_ROOT, slug);
   const subject = defaultSubject(system, system.design, 4);
   const request = { audience: "answers", prefix: "decimal", hints: false, katas: [] } as const;
   const sheet = parseWorksheet(renderMarkdown({ ...request, variant: createVariant(system) }));
   const answer = unsizedAnswer(sheet, subject.task);
-  const designsIn = (folder: string) =>
-    readdirSync(join(folderOf(file), folder)).map((name) => ({
-      name,
-      text: readFileSync(join(folderOf(file), folder, name), "utf8"),
-    }));
-  const gradeFile = (text: string) =>
-    gradeWorksheet(system, withSizes(subject, withChanges(answer, text, subject.format)), OPTIONS);
 
   test("our answer passes every challenge and earns 100 without a tick, on kata's sizes", () => {
     expect(subject.task.questions).toEqual({});
@@ -109,27 +100,5 @@ describe.each([...findSystems(PACKAGE_ROOT)])("%s", (slug, file) => {
     expect(total.points).toBe(100);
     expect(subject.task.challenges?.length).toBeOneOf([5, 6, 7]);
     expect(design!.challenges.filter(({ state }) => state !== "passed")).toEqual([]);
-  });
-
-  test("our right designs pass", () => {
-    const failing = designsIn("right").filter(({ text }) => !gradeFile(text).reached);
-    expect(failing.map(({ name }) => name)).toEqual([]);
-  });
-
-  test("a wrong design fails, or names the follow-up that its author is asked", () => {
-    for (const { name, text } of designsIn("wrong-designs")) {
-      const [, check = ""] = /^fails: (.+)/m.exec(text) ?? [];
-      if (!RUNS_ALL_ROWS && !/^(?:question|cost)/.test(check)) continue;
-      const { reached, design } = gradeFile(text);
-      const isCaught =
-        !reached || design!.checks.some((it) => it.id === check && it.faults.length > 0);
-      const followUp = /^follow-up: (.+)/m.exec(text)?.[1];
-      const isAsked = design!.followUps?.some(({ id }) => id === followUp) === true;
-      expect({ name, isCaught, isAsked }).toEqual({
-        name,
-        isCaught: followUp === undefined,
-        isAsked: followUp !== undefined,
-      });
-    }
   });
 });

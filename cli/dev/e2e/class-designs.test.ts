@@ -64,7 +64,7 @@ test.each([
 
 test("a class keeps its edition until the teacher changes it", async () => {
   // Only edition 3 fails a timeout that is too short.
-  const impatient = OURS.replace("mode=insert]", "mode=insert, timeout=1ms]");
+  const impatient = answerSheet({}, 3).replace("mode=insert]", "mode=insert, timeout=1ms]");
   const place = new ClassFolder({ "ada.md": impatient });
   const statusWith = async (...args: string[]) =>
     JSON.parse((await place.kata([...GRADE, "--json", ...args])).stdout).grades[0].status;
@@ -81,22 +81,22 @@ test("a class keeps its edition until the teacher changes it", async () => {
 test("a dispute reaches the teacher, whose ruling on the challenge counts for that student only", async () => {
   const colliding = OURS.replace(/id=[\w-]+, mode=insert/, "id=clock, mode=overwrite");
   const place = new ClassFolder({
-    "ada.md": `${colliding}\n## Challenges\n\ndispute race: one clock\nhelp crash\n`,
+    "ada.md": `${colliding}\n## Challenges\n\ndispute sameKey: one clock\nhelp clicks\n`,
     "bob.md": colliding,
   });
   const grade = async (...args: string[]) =>
     JSON.parse((await place.kata([...GRADE, "--json", ...args])).stdout);
   expect((await grade()).items).toContainEqual(
-    expect.objectContaining({ id: "challenge.race", failed: 2 }),
+    expect.objectContaining({ id: "challenge.sameKey", failed: 2 }),
   );
   expect(place.table("results/grades.csv")[0]?.["note"]).toContain("one clock");
-  const command = /worksheet grade \S+ --accept challenge.race --rulings rulings.json/;
+  const command = /worksheet grade \S+ --accept challenge.sameKey --rulings rulings.json/;
   const accept = `${command.exec(place.read("results/index.html"))?.[0]} --by T`;
-  const typo = await place.kata(accept.replace(".race", ".rase").split(" "));
-  expect(typo).toMatchObject({ code: 2, stderr: expect.stringContaining("challenge.race") });
+  const typo = await place.kata(accept.replace(".sameKey", ".sameKay").split(" "));
+  expect(typo).toMatchObject({ code: 2, stderr: expect.stringContaining("challenge.sameKey") });
   expect((await place.kata(accept.split(" "))).code).toBe(1);
   const { grades, items } = await grade("--rulings", "rulings.json");
   expect(grades).toMatchObject([{ status: "passed" }, { status: "failed" }]);
-  expect(items).toContainEqual(expect.objectContaining({ id: "challenge.race", failed: 1 }));
+  expect(items).toContainEqual(expect.objectContaining({ id: "challenge.sameKey", failed: 1 }));
   expect(place.read("results/index.html")).not.toMatch(command);
 });

@@ -17,6 +17,7 @@ import { testWorkspace } from "./test-workspace.ts";
 
 const SHEET = "worksheets/url-shortener.md";
 const OURS = answerSheet();
+const TICKED = answerSheet({}, 3);
 /** Fifteen more machines of $250 each. */
 const DEARER = OURS.replace("| service | 25 |", "| service | 40 |");
 const OVERLOADED = OURS.replace("| service | 25 |", "| service | 1 |");
@@ -252,12 +253,12 @@ test("a system counts as tried once the viewer has drawn it", async () => {
 
 test("a group keeps its edition until it is changed, and an early folder keeps the second", async () => {
   // Only edition 3 fails a timeout that is too short.
-  const impatient = OURS.replace("mode=insert]", "mode=insert, timeout=1ms]");
+  const impatient = TICKED.replace("mode=insert]", "mode=insert, timeout=1ms]");
   const own = folderWith({
     "early/README.md": "kata group compare <this folder>",
     "early/ada.kata.json": shareText("ada", impatient),
     "new/ada.kata.json": shareText("ada", impatient),
-    "old.kata.json": shareText("bob", OURS.replace(/^edition: .*/m, "edition: 2")),
+    "old.kata.json": shareText("bob", TICKED.replace(/^edition: .*/m, "edition: 2")),
   });
   const ranked = async (files: string) => {
     const [design] = JSON.parse((await kata(own, `group compare ${files} --json`)).stdout).designs;
@@ -276,11 +277,11 @@ test("a group keeps its edition until it is changed, and an early folder keeps t
   expect(await ranked("new old.kata.json")).toEqual([3, false]);
 });
 
-test("surviving on kata's sizes earns no place", async () => {
-  const unsized = OURS.replace("| URL store | kv |  | 2 | 3 |", "| URL store | kv | | | |");
+test("in edition 3, surviving on kata's sizes earns no place", async () => {
+  const unsized = TICKED.replace("| URL store | kv |  | 2 | 3 |", "| URL store | kv | | | |");
   const own = folderWith({
     "group/ada.kata.json": shareText("ada", unsized),
-    "group/bob.kata.json": shareText("bob", DEARER),
+    "group/bob.kata.json": shareText("bob", TICKED.replace("| service | 25 |", "| service | 40 |")),
   });
   const { designs } = JSON.parse((await kata(own, "group compare group --json")).stdout);
   expect(designs[0].standings).toMatchObject([

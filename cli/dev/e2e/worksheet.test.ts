@@ -263,3 +263,12 @@ describe("a coach's own system", () => {
     expect(graded.stdout).toMatch(/Computed +55\/55/);
   });
 });
+
+test("a blank sheet has questions to tick only in an earlier edition, and is replaced while untouched", async () => {
+  const written = async (...options: string[]) => {
+    await kata("twitter", "--out", "sheet.md", ...options);
+    return readFileSync(join(folder, "sheet.md"), "utf8").match(/^edition: \d|^## Questions/gm);
+  };
+  expect(await written("--edition", "3")).toEqual(["edition: 3", "## Questions"]);
+  expect(await written()).toEqual(["edition: 4"]);
+});

@@ -20,7 +20,7 @@ const sections = new Map(
 
 test("an answer becomes pages that have nothing of a form", () => {
   expect([...sections.keys()].join(" ")).toBe(
-    "requirements tables request decisions deep-dives twists pitfalls katas reading",
+    "requirements tables request challenges decisions deep-dives twists pitfalls katas reading",
   );
   const text = [...sections.values()].map((it) => it.text).join("\n");
   expect(text).not.toMatch(

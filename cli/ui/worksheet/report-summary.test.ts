@@ -7,7 +7,7 @@ test.each([
   [{ questions: "warmUp: a" }, [{ label: "Design", detail: "at most 18 until the design passes" }]],
   [{ api: "" }, [{ label: "Capped at", score: "59/100" }]],
 ])("the scores name each cap that applies to %j", (changes, caps) => {
-  const rows = scoreRows(gradeChanged("distributed-cache", changes));
+  const rows = scoreRows(gradeChanged("distributed-cache", changes, { edition: 3 }));
   expect(rows.filter(({ detail }) => detail !== "")).toMatchObject(caps);
 });
 

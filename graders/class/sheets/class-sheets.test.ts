@@ -17,12 +17,14 @@ const NO_REPLICA = OURS.replace("| URL store | kv |  | 2 | 3 |", "| URL store | 
 const grade = (text: string, design: ClassDesign = SHORTENER) =>
   gradeClassSheet(design, text, () => ({ verdict: "", scores: [], sections: [] }));
 
-test("our answer has full points, some of them for ticks, and no note", () => {
-  const { parts, ...rest } = grade(OURS);
+test("in edition 3, our answer has full points, some of them for ticks, and no note", () => {
+  const [ticked, design] = [answerSheet({}, 3), shortenerWith({}, [], 3)];
+  const { parts, ...rest } = grade(ticked, design);
   expect(rest).toMatchObject({ status: "passed", points: 100, notes: [], remarks: [] });
   expect(parts).toMatchObject({ design: 60, estimates: 20, api: 10, dataModel: 10 });
   const unticked = grade(
-    OURS.replaceAll("- [x]", "- [ ]").replace("-> 302", "-> 301 or 302"),
+    ticked.replaceAll("- [x]", "- [ ]").replace("-> 302", "-> 301 or 302"),
+    design,
   ).parts;
   expect(unticked.tickedAnswers).toBe(0);
   expect(parts.tickedAnswers).toBeGreaterThan(5);
@@ -86,10 +88,10 @@ test("a rejected challenge fails a sheet, and an unknown challenge gets a remark
   const text = /^\| URL store \| kv.*/m.exec(OURS)![0].replaceAll(/\s+/g, " ");
   const ruling = { ruling: "reject", by: "T", at: "2027-01-04", system: "url-shortener" } as const;
   const rejecting = (id: string) => grade(OURS, shortenerWith({}, [{ ...ruling, id, text }]));
-  const { status, checks } = rejecting("challenge.race");
+  const { status, checks } = rejecting("challenge.sameKey");
   expect([status, checks.filter(({ isMet }) => !isMet)]).toMatchObject([
     "failed",
-    [{ id: "challenge.race" }],
+    [{ id: "challenge.sameKey" }],
   ]);
   expect(rejecting("challenge.rase")).toMatchObject({
     status: "passed",
@@ -108,4 +110,8 @@ test("finds our answer, and a copy with other names, but not another design", ()
     "ada, the model answer: identical",
     "bob, cy: renamed",
   ]);
+});
+
+test("a new sheet in a class of edition 3 is told how to get that edition's questions", () => {
+  expect(grade(OURS, shortenerWith({}, [], 3)).notes.join()).toContain("url-shortener --edition 3");
 });

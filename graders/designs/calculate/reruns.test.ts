@@ -17,7 +17,7 @@ test.for([
   [`${RUN} [runs=none]`, [asks("ask-supporting-step")]],
   [FIND, [asks("ask-supporting-step")]],
 ] as const)("a job that asks the provider: %j", ([jobs, expected]) => {
-  const verdict = judgeChanged("payments", { requests: { pay }, jobs });
+  const verdict = judgeChanged("payments", { requests: { pay }, jobs }, 3);
   expect(findingsIn(verdict, "question.timeout")).toMatchObject(expected);
 });
 

@@ -27,7 +27,7 @@ test.for([
 });
 
 test("a question that the edition has dropped goes, unless the user has written there", () => {
-  expect(upgrade(BLANK).match(/^### `(?:paging|deleted)`/gm)).toEqual(["### `deleted`"]);
+  expect(upgrade(BLANK).match(/^### `(?:paging|deleted)`/gm)).toBeNull();
   for (const [from, to] of [
     ["- [ ] c. Continue", "- [x] c. Continue"],
     ["### `deleted`", "Answer: c\n\n### `deleted`"],

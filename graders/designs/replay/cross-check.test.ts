@@ -21,6 +21,8 @@ type Lost = { request?: string; step?: string };
 /** Why a finding of the rules may have no replay. */
 const WITHOUT_REPLAY: Record<string, (it: Lost, all: Finding[], blueprint: Blueprint) => boolean> =
   {
+    "A table lacks a column, and the replay has no columns.": (params, all) =>
+      all.some((it) => it.rule === "attribute-without-column" && it.params === params),
     "Nothing feeds the step, so no crash is needed to lose it.": (_, all) =>
       all.some(({ rule }) => rule in UNFED_STEPS_RULE.messages),
     "The row says done too early, which has its own replay. A redelivery then takes the step.": (

@@ -81,9 +81,13 @@ test.each([
 ])(
   "the status %s in the API, with the answer “%s” to the task's question",
   (status, letter, rules) => {
-    const { subject, sheet } = editedSheet("url-shortener", {
-      edits: [["-> 302", `-> ${status}`]],
-    });
+    const { subject, sheet } = editedSheet(
+      "url-shortener",
+      {
+        edits: [["-> 302", `-> ${status}`]],
+      },
+      3,
+    );
     const design = { ...sheet.design, questions: [{ line: 1, text: `status: ${letter}` }] };
     const verdict = judgeDesign(subject, { ...sheet, design }, QUICK);
     expect(findingsIn(verdict, "question.status").map(({ rule }) => rule)).toEqual(rules);
@@ -119,7 +123,7 @@ test.each([
 
 test.each([
   ["150ms", []],
-  ["2s", ["ask-task-question"]],
+  ["2s", ["scenario-not-handled"]],
 ])("the policy's timeout of %s as the deadline for a slow shard", (timeout, rules) => {
   expect(
     rulesOf(

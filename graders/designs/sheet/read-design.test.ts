@@ -6,7 +6,9 @@ import { parseDesignFile } from "./document/parse-worksheet.ts";
 import { isDrawn } from "./document/read-design-parts.ts";
 
 const proposed = (toy: Toy) =>
-  judgeToy(toy).questions.map(({ choices }) => choices[0]!.edits[0]!.text);
+  judgeToy(toy)
+    .questions.filter(({ kind }) => kind !== "open")
+    .map(({ choices }) => choices[0]!.edits[0]!.text);
 
 test.each([
   ["API->>DB: settle rows where due and append to the index", "write rows + write index"],

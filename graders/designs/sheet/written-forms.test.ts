@@ -17,8 +17,9 @@ import { policyOf, setPolicy } from "./edit/edit-policy.ts";
 import { readDesign } from "./read-design.ts";
 
 const system = loadSystem(PACKAGE_ROOT, "url-shortener");
-const subject = defaultSubject(system);
+const subject = defaultSubject(system, undefined, 3);
 const OURS = renderMarkdown({
+  edition: 3,
   variant: createVariant(system),
   prefix: "decimal",
   hints: false,

@@ -7,7 +7,6 @@ import { loadSystem } from "../authoring/open/load-system.ts";
 import type { WorksheetReport } from "../review/points/worksheet-report.ts";
 import { withStepsSettled } from "../review/verdict/with-steps-settled.ts";
 import { INCIDENTS_RULE } from "../rules/capacity/incidents.rule.ts";
-import { NEWEST_EDITION } from "./editions/editions.ts";
 import { systemSources } from "./find-systems.ts";
 
 /** A change to our answer. */
@@ -55,13 +54,16 @@ describe.each(systemSources(PACKAGE_ROOT).map(({ slug }) => slug))("%s", (slug) 
   });
 
   test.for(checked)("kata finds that it is not true that $that", ({ id, sinceEdition = 2 }) => {
-    const { wrongDesign, edits = [], rule } = breaches[id]!;
+    const { wrongDesign, edits = [], rule, withoutTicks } = breaches[id]!;
     const skipsIncidents = !(rule in INCIDENTS_RULE.messages);
-    for (const edition of new Set([sinceEdition, Math.max(sinceEdition, NEWEST_EDITION.number)])) {
+    for (const edition of new Set([sinceEdition, Math.max(sinceEdition, 3)])) {
       const broken = gradeEdited(slug, { wrongDesign, edits }, { edition, skipsIncidents });
       expect(findingsOfOurs(edition)).not.toContain(rule);
       expect(findingsOf(broken)).toContain(rule);
     }
+    // Without ticks, another rule may find the breach.
+    const drawn = { edits: [], ...(withoutTicks ?? breaches[id]) };
+    expect(findingsOf(gradeEdited(slug, drawn, { skipsIncidents }))).not.toEqual([]);
   });
 
   test.for(challenges)(

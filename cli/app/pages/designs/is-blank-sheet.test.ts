@@ -5,7 +5,10 @@ import { isBlankSheet } from "./is-blank-sheet.ts";
 test("a blank sheet of an earlier edition is blank, until the user writes on it", async () => {
   const { designs } = testWorkspace();
   const { markdown } = await designs.open({ system: "url-shortener", audience: "candidate" });
-  const earlier = markdown.replace(/^edition: \d+$/m, "edition: 2").replace("Round freely.", "");
+  const withTicks = await designs.open({ system: "url-shortener", audience: "round" });
+  const earlier = withTicks.markdown
+    .replace(/^edition: \d+$/m, "edition: 2")
+    .replace("Round freely.", "");
   expect(earlier).not.toBe(markdown);
   expect(isBlankSheet(earlier, markdown)).toBe(true);
   for (const [empty, filled] of [

@@ -19,7 +19,7 @@ import { resizeBox } from "./resize-box.ts";
 
 function open(slug: string) {
   const system = loadSystem(PACKAGE_ROOT, slug);
-  const subject = defaultSubject(system);
+  const subject = defaultSubject(system, undefined, 3);
   const render = (audience: Audience): string =>
     renderMarkdown({
       variant: createVariant(system),
@@ -27,6 +27,7 @@ function open(slug: string) {
       prefix: "decimal",
       hints: false,
       katas: [],
+      edition: 3,
     });
   const look = (text: string) => {
     const sheet = parseWorksheet(text);

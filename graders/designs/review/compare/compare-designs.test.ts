@@ -17,11 +17,14 @@ import { subjectFor } from "../verdict/subject-for.ts";
 import { compareDesigns } from "./compare-designs.ts";
 import type { Comparison } from "./comparison.ts";
 
-function setUp(system: System, set: Record<string, string> = {}) {
+function setUp(
+  system: System,
+  set: Record<string, string> = {},
+  edition = system.design!.edition!,
+) {
   const task = system.design!;
   const format = formatOf(task);
   const { slug, version } = system;
-  const { edition = 1 } = task;
   const front = { format: format.number, system: slug, version, edition, set };
   const rows: Worksheet["rows"] = new Map();
   const { values } = readAssumptions(system, { front, rows });
@@ -148,8 +151,11 @@ describe("what was not judged is not compared", () => {
     },
   );
 
-  test("a size that kata chose proves nothing", () => {
-    const unsized = edited([row("Notes DB"), "| Notes DB | sql | | | | userID |"]);
+  test("a size that kata chose proves nothing in edition 3", () => {
+    const { text, compare } = setUp(NOTES, {}, 3);
+    const unsized = compare(
+      parseWorksheet(text.replace(row("Notes DB"), "| Notes DB | sql | | | | userID |")),
+    );
     expect(outcomes(unsized, "peak")).toEqual(["unsized", "survives"]);
     expect(outcomes(unsized, "crash")).toEqual(["survives", "survives"]);
     expect(unsized.cost).toBeUndefined();
@@ -193,7 +199,7 @@ describe("our systems", () => {
   });
 
   test("each wrong design of Twitter differs in the check that it fails", () => {
-    const { subject, ours, compare } = setUp(loadSystem(PACKAGE_ROOT, "twitter"));
+    const { subject, ours, compare } = setUp(loadSystem(PACKAGE_ROOT, "twitter"), {}, 3);
     const folder = `${folderOf(twitter)}/wrong-designs`;
     for (const name of readdirSync(folder)) {
       const text = readFileSync(`${folder}/${name}`, "utf8");

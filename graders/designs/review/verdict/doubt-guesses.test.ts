@@ -10,7 +10,7 @@ import { judgeDesign } from "./judge-design.ts";
 
 /** Gives the data other names, and answers truthfully what they hold as far as the choices allow. */
 function outcomeOf(slug: string, names: Record<string, string>, wrongDesign?: string) {
-  const { subject, sheet: ours } = editedSheet(slug, { wrongDesign, edits: [] });
+  const { subject, sheet: ours } = editedSheet(slug, { wrongDesign, edits: [] }, 3);
   let sheet = withOwnNames(ours, names);
   const asked: string[] = [];
   for (;;) {

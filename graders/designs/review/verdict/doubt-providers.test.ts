@@ -3,7 +3,7 @@ import { gradeEdited } from "../../../fixtures/design-sheet.ts";
 import { asks, fails, findingsIn } from "../../../fixtures/findings.ts";
 
 function judgeUber(...edits: [string, string][]) {
-  return gradeEdited("uber", { edits }, { skipsIncidents: true }).design!;
+  return gradeEdited("uber", { edits }, { skipsIncidents: true, edition: 3 }).design!;
 }
 const MAPS = "Matcher->>Maps provider: call other []";
 const mapsCall = (step: string): [string, string] => [MAPS, `Matcher->>Maps provider: ${step}`];

@@ -85,7 +85,7 @@ test("a key that the reader does not know is a read of all shards", () => {
 });
 
 test("kata keeps its own size of the deciding box to itself", () => {
-  const verdict = judgeChanged("payments", { isUnsized: true });
+  const verdict = judgeChanged("payments", { isUnsized: true }, 3);
   expect(Object.keys(boxOf(verdict, "Payment service"))).toEqual([
     "name",
     "kind",
@@ -97,7 +97,7 @@ test("kata keeps its own size of the deciding box to itself", () => {
 });
 
 test("a design that misses a gate scores below every pass", () => {
-  const report = gradeChanged("payments", { questions: "timeout: a, c" });
+  const report = gradeChanged("payments", { questions: "timeout: a, c" }, { edition: 3 });
   expect([report.reached, report.total.points < 60]).toEqual([false, true]);
   const thin = gradeChanged(
     "twitter",
@@ -121,7 +121,11 @@ test("a claim lifts a gate only in the total with claims", () => {
     at: "",
     text: "timeout: a",
   } as const;
-  const report = gradeChanged("payments", { questions: "timeout: a" }, { rulings: [ruling] });
+  const report = gradeChanged(
+    "payments",
+    { questions: "timeout: a" },
+    { rulings: [ruling], edition: 3 },
+  );
   expect([report.reached, report.claimed?.reached, report.claimed?.points]).toEqual([
     false,
     true,

@@ -35,7 +35,7 @@ function withSteps(sheet: string, request: string, steps = "") {
   return sheet.replace(new RegExp(`(?<=### .${request}.:[^]*?sequenceDiagram\\n)[^\\x60]*`), steps);
 }
 
-const OURS = answerSheet();
+const OURS = answerSheet({}, 3);
 const CORE = withSteps(withSteps(OURS, "stats"), "remove");
 
 test("a promise that no rule checks is listed, and so is one that only a later edition checks", () => {

@@ -44,10 +44,11 @@ function commented(text: string, nextComment: () => string): string {
 describe.each([...findSystems(PACKAGE_ROOT)])("%s", (slug, file) => {
   const system = loadSystem(PACKAGE_ROOT, slug);
   const task = system.design!;
-  const subject = defaultSubject(system);
+  const subject = defaultSubject(system, task, 3);
   const text = renderMarkdown({
     variant: createVariant(system),
     audience: "answers",
+    edition: 3,
     prefix: "decimal",
     hints: false,
     katas: [],

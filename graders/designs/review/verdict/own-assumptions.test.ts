@@ -97,7 +97,9 @@ test("a promise is not listed where the design visibly keeps it", () => {
 });
 
 test("an answer that is taken on trust is listed by its promise", () => {
-  expect(listed(edited("shopping-cart"))).toContain("adding to the cart works when a region fails");
+  expect(listed(gradeEdited("shopping-cart", { edits: [] }, { edition: 3 }).design!)).toContain(
+    "adding to the cart works when a region fails",
+  );
 });
 
 test("a timer that is too slow is reported once", () => {

@@ -15,10 +15,10 @@ import { parseDesignFile } from "../../sheet/document/parse-worksheet.ts";
 import { whatIf } from "./what-if.ts";
 
 /** Our answer with other boxes, and a way to ask about it. */
-function ours(slug: string, boxes = "", isSized = true) {
+function ours(slug: string, boxes = "", isSized = true, edition?: number) {
   const system = loadSystem(PACKAGE_ROOT, slug);
   const task = system.design!;
-  const subject = defaultSubject(system);
+  const subject = defaultSubject(system, task, edition);
   const sheet = withChanges(
     parseDesignFile(task.answer) as DesignSheet,
     `## Boxes\n${boxes}`,
@@ -81,7 +81,12 @@ test("traffic also multiplies open connections", () => {
 });
 
 test("a box that the candidate has yet to size shows no load", () => {
-  const { box } = ours("url-shortener", "| Web servers | service |", false)({ trafficTimes: 100 });
+  const { box } = ours(
+    "url-shortener",
+    "| Web servers | service |",
+    false,
+    3,
+  )({ trafficTimes: 100 });
   expect(box("Web servers")).toEqual({ name: "Web servers", isDown: false });
 });
 

@@ -125,8 +125,9 @@ test("a field is asked about if the data model says that it holds the sender", (
 
 test("an answer that relies on a token needs a token in the API", () => {
   const faults = (changes: Changes) =>
-    gradeChanged("payments", changes).design?.checks.find(({ id }) => id === "question.card")
-      ?.faults;
+    gradeChanged("payments", changes, { edition: 3 }).design?.checks.find(
+      ({ id }) => id === "question.card",
+    )?.faults;
   expect(faults({})).toEqual([]);
   expect(faults({ api: `${PAY}} -> 201 {id}` })).toHaveLength(1);
 });

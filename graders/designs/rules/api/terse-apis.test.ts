@@ -47,9 +47,13 @@ describe.for([
 test("what is said to be elsewhere costs nothing, and is listed as not checked", () => {
   const ours = loadSystem(PACKAGE_ROOT, "twitter").operations.map(({ http }) => http);
   const terse = ours.join("\n").replace("{clientId, ", "{");
-  const { api, design } = gradeChanged("twitter", {
-    api: `${terse}\n// postTweet: the idempotency key is elsewhere`,
-  });
+  const { api, design } = gradeChanged(
+    "twitter",
+    {
+      api: `${terse}\n// postTweet: the idempotency key is elsewhere`,
+    },
+    { edition: 3 },
+  );
   expect([api.points, design?.missedGates]).toEqual([10, []]);
   expect(design?.notChecked).toContainEqual({
     rule: "api-answer-not-checked",

@@ -152,11 +152,15 @@ test("kata does not ask where no policy changes the outcome", () => {
 });
 
 test("a size that kata has chosen gets a question, and no blame", () => {
-  const system = withIncident("twitter", {
-    event: "consumers-stop",
-    recoversWithin: "50 * second",
-    mayLose: 0,
-  });
+  const system = withIncident(
+    "twitter",
+    {
+      event: "consumers-stop",
+      recoversWithin: "50 * second",
+      mayLose: 0,
+    },
+    3,
+  );
   const unsized = system.answerText.replace(
     /^(\| (?!box|-)[^|]+\| (?:worker|queue|cache) +\|)[^|]*\|[^|]*\|[^|]*\|/gm,
     "$1 | | |",
@@ -225,7 +229,7 @@ test("an incident earns a tick only if it has struck, and on the author's own si
   const ticks = (system: ReturnType<typeof withIncident>, text: string) =>
     withstoodEvents(system.gradeText(text), system.calculate());
   const limits = { recoversWithin: "10 * minute", mayLose: 0 };
-  const struck = withIncident("twitter", { ...limits, event: "consumers-stop" });
+  const struck = withIncident("twitter", { ...limits, event: "consumers-stop" }, 3);
   const unsized = struck.answerText.replace(
     /^(\| Follows DB +\| \w+ +\|)[^|]*\|[^|]*\|[^|]*\|/m,
     "$1 | | |",
@@ -236,7 +240,7 @@ test("an incident earns a tick only if it has struck, and on the author's own si
     design: { sizedByKata: ["Follows DB"] },
   });
   expect(ticks(struck, unsized)).not.toContain("Trouble");
-  const spared = withIncident("twitter", { ...limits, event: "reconnect" });
+  const spared = withIncident("twitter", { ...limits, event: "reconnect" }, 3);
   expect(ticks(spared, spared.answerText)).not.toContain("Trouble");
 });
 

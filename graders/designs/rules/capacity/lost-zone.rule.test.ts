@@ -4,7 +4,7 @@ import { costsPoints, fails, findingsIn } from "../../../fixtures/findings.ts";
 import { CACHED_READ, judgeToy, type ToyCase } from "../../../fixtures/toy-design.ts";
 
 const ON_TWO = [
-  costsPoints("overloaded-without-zone", { box: "API", share: expect.closeTo(1.05), machines: 2 }),
+  fails("overloaded-without-zone", { box: "API", share: expect.closeTo(1.05), machines: 2 }),
 ];
 
 // With 1,000 puts and a call for each request, 9,000 gets make 10,500 requests. A server takes 5,000.
@@ -53,7 +53,7 @@ test.each<ToyCase>([
     "the machines that are left take all of the cache's requests",
     cachedIn("3 | 1", 180_000),
     // 180,000 reads and 45,000 fills on two machines of 100,000.
-    [costsPoints("overloaded-without-zone", { box: "Redis", share: expect.closeTo(1.125) })],
+    [fails("overloaded-without-zone", { box: "Redis", share: expect.closeTo(1.125) })],
   ],
 ])("a cache with one replica: %s", (_, toy, expected) => {
   expect(findingsIn(judgeToy(toy), "zone")).toMatchObject(expected);

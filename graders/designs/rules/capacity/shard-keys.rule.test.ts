@@ -100,7 +100,7 @@ test.each([
     const toy = { ...sharded(9, "rowID"), ...CORE, getTask: { rate: "100000 / second" }, get };
     const box = `${toy.box}\nAPI | service | 60\nSearch | cache | | 2 | 2`;
     const put = "API->>DB: write rows\nAPI->>Search: write ids";
-    expect(gatesOf({ ...toy, box, put })).toMatchObject(expected);
+    expect(gatesOf({ ...toy, box, put, edition: 3 })).toMatchObject(expected);
   },
 );
 

@@ -20,7 +20,7 @@ test.each([
   ["Redis | cache", []],
 ])("%s", (box, expected) => {
   const put = "API->>DB: write rows\nAPI->>Worker: notify\nWorker->>Redis: write log";
-  expect(findingsIn(judgeToy({ rows, box, put }), "sizes")).toMatchObject(expected);
+  expect(findingsIn(judgeToy({ rows, box, put, edition: 3 }), "sizes")).toMatchObject(expected);
 });
 
 test("a search index needs no key, since it splits by document", () => {
@@ -42,27 +42,31 @@ test.each([
   ["netflix", "Transcoder"],
   ["payments", "Payment service"],
 ])("of %s, only the costliest box is asked for: %s", (slug, box) => {
-  const faults = findingsIn(judgeChanged(slug, { isUnsized: true }), "sizes");
+  const faults = findingsIn(judgeChanged(slug, { isUnsized: true }, 3), "sizes");
   expect(faults.map(({ params }) => params)).toMatchObject([{ box }]);
 });
 
 test("a costly service is not asked for once another box has a size", () => {
   const boxes = "| Ledger DB | sql | | 1 | 3 | |";
-  expect(findingsIn(judgeChanged("payments", { boxes, isUnsized: true }), "sizes")).toEqual([]);
+  expect(findingsIn(judgeChanged("payments", { boxes, isUnsized: true }, 3), "sizes")).toEqual([]);
 });
 
 test("a store that kata gives several shards still needs a partition key", () => {
   const boxes = "| Tweets DB | kv | | 120 | 3 | tweetID |\n| Follows DB | sql | | | | |";
-  expect(findingsIn(judgeChanged("twitter", { boxes, isUnsized: true }), "sizes")).toMatchObject([
-    asks("shard-key-missing", { box: "Follows DB" }),
-  ]);
+  expect(findingsIn(judgeChanged("twitter", { boxes, isUnsized: true }, 3), "sizes")).toMatchObject(
+    [asks("shard-key-missing", { box: "Follows DB" })],
+  );
 });
 
 test("a replication factor alone leaves the shards to be asked for", () => {
-  const verdict = judgeChanged("twitter", {
-    boxes: "| Tweets DB | kv | | | RF=3 | tweetID |",
-    isUnsized: true,
-  });
+  const verdict = judgeChanged(
+    "twitter",
+    {
+      boxes: "| Tweets DB | kv | | | RF=3 | tweetID |",
+      isUnsized: true,
+    },
+    3,
+  );
   expect(findingsAt(verdict, "sizes")).toContainEqual({
     rule: "shards-missing",
     params: { box: "Tweets DB", hasCopies: true },

@@ -40,7 +40,7 @@ test.each<ToyCase>([
 });
 
 test("six servers cannot hold the calls to a slow payment provider", () => {
-  const verdict = judgeChanged("payments", { boxes: "| Payment service | service | 6 |" });
+  const verdict = judgeChanged("payments", { boxes: "| Payment service | service | 6 |" }, 3);
   expect(findingsIn(verdict, "slowProvider")).toMatchObject([
     costsPoints("overloaded-by-slow-provider", {
       machines: 6,

@@ -6,7 +6,7 @@ import { blueprintOf } from "../../authoring/verify/design-file.ts";
 import { parseDesignFile } from "../../sheet/document/parse-worksheet.ts";
 import { isOnlyBelieved } from "./believed-answers.ts";
 
-const subject = defaultSubject(loadSystem(PACKAGE_ROOT, "netflix"));
+const subject = defaultSubject(loadSystem(PACKAGE_ROOT, "netflix"), undefined, 3);
 
 test.each([
   ["a right answer without needs", "slowLine", "slowLine: c", true],

@@ -59,5 +59,7 @@ test.each([
   ["putFix1=none", [FOUND]],
 ])("an exemption that may have another name: %j", (answer, expected) => {
   const toy = { putTask: { flaws: [FLAW] }, put: `${put}\nAPI->>DB: write history [${answer}]` };
-  expect(gatesOf({ ...toy, names: "data: history holds other" })).toMatchObject(expected);
+  expect(gatesOf({ ...toy, names: "data: history holds other", edition: 3 })).toMatchObject(
+    expected,
+  );
 });

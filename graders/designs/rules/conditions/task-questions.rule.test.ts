@@ -17,7 +17,10 @@ const WRITE = "API->>DB: write rows";
 const COUNT = "API->>DB: write clicks";
 
 const findingsFor = (question: object, toy: Toy) =>
-  findingsIn(judgeToy({ task: { questions: { count: question } }, ...toy }), "question.count");
+  findingsIn(
+    judgeToy({ task: { questions: { count: question } }, edition: 3, ...toy }),
+    "question.count",
+  );
 
 test.each<ToyCase>([
   ["no answer", {}, [asks("not-answered", { lastLetter: "c" })]],
@@ -65,7 +68,7 @@ test("a wrong answer only costs points unless the question is vital", () => {
 });
 
 test("two ticks choose nothing", () => {
-  const verdict = judgeChanged("payments", { questions: "timeout: a, c" });
+  const verdict = judgeChanged("payments", { questions: "timeout: a, c" }, 3);
   expect(findingsIn(verdict, "question.timeout")).toMatchObject([
     asks("several-answers", { letters: ["a", "c"] }),
   ]);
@@ -83,7 +86,7 @@ test.each([
       Web servers->>Clicks DB: write clicks
     end`;
   const questions = `expired: ${letter}`;
-  const verdict = judgeChanged("url-shortener", { requests: { redirect }, questions });
+  const verdict = judgeChanged("url-shortener", { requests: { redirect }, questions }, 3);
   expect(findingsIn(verdict, "question.expired").map(({ rule }) => rule)).toEqual(rules);
 });
 

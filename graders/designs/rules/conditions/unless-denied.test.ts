@@ -11,7 +11,7 @@ const sweeper = (answer = ""): string =>
   `Payment worker->>Trips DB: read trips\nPayment worker->>Trips DB: write trips [${answer}]`;
 
 function rulesFor(earlier: string, jobs: string): string[] | undefined {
-  const options = { skipsIncidents: true };
+  const options = { skipsIncidents: true, edition: 3 };
   const { design } = gradeChanged("uber", { requests: { ping: ping(earlier) }, jobs }, options);
   return design?.checks.find(({ id }) => id === "question.silence")?.faults.map(({ rule }) => rule);
 }

@@ -169,6 +169,7 @@ test.each([
 ])("the whole bill is judged only once a size is given: %j machines", (machines, isJudged) => {
   const toy = {
     box: "API | service | SIZE",
+    edition: 3,
     putTask: { counts: { "work resize": 1_000 } },
     put: "API->>DB: write rows\nAPI->>API: work resize",
   };

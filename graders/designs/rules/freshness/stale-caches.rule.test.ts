@@ -37,7 +37,9 @@ test.each([
 ])("%j, cleared by %j", (read, clear, expected) => {
   const fill = read.includes("Redis") ? "API-)Redis: write rows" : "";
   const get = `${read}\nAPI->>DB: read rows\n${fill}`;
-  expect(gatesOf({ rows, get, put: `API->>DB: write rows\n${clear}` })).toMatchObject(expected);
+  expect(gatesOf({ rows, get, put: `API->>DB: write rows\n${clear}`, edition: 3 })).toMatchObject(
+    expected,
+  );
 });
 
 test.each([
@@ -86,7 +88,7 @@ test.each([
   ["1d", "DB-)Worker: relay\nWorker->>Redis: delete rows", false],
 ])("a crash can leave a copy of %s behind %j: %s", (ttl, clear, isListed) => {
   const get = `API->>Redis: read rows [ttl=${ttl}]\nAPI->>DB: read rows`;
-  const { notChecked } = judgeToy({ rows, get, put: `API->>DB: write rows\n${clear}` });
+  const { notChecked } = judgeToy({ rows, get, put: `API->>DB: write rows\n${clear}`, edition: 3 });
   expect(notChecked.some(({ rule }) => rule === "clearing-not-checked")).toBe(isListed);
 });
 

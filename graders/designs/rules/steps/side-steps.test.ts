@@ -88,7 +88,11 @@ describe("usage for billing", () => {
 });
 
 test("a claim on the booking is offered as the claim on its seats", () => {
-  const verdict = edited("ticket-booking", ["latePayment: c", "latePayment: d"]);
+  const verdict = gradeEdited(
+    "ticket-booking",
+    { edits: [["latePayment: c", "latePayment: d"]] },
+    { edition: 3 },
+  ).design!;
   const question = faultsIn(verdict).find(({ rule }) => rule === "ask-supporting-step");
   expect(JSON.stringify(question?.asks)).toContain("buy.write-bookings");
 });

@@ -38,7 +38,7 @@ test.each<ToyCase>([
   [
     "a relay starts at a store that gets no write",
     { put: `${WRITE}\nOther-)Kafka: relay\n${INDEX}`, box: "Other | sql | | 1 | 3" },
-    [fails("relay-not-fed", { box: "Other", step: "write index" })],
+    [fails("dual-write"), fails("relay-not-fed", { box: "Other", step: "write index" })],
   ],
   [
     "nothing takes the message out",

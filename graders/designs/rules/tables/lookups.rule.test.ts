@@ -12,7 +12,7 @@ function grade(
   model: string,
   ...picks: string[]
 ): WorksheetReport & { model: string } {
-  const report = gradeChanged(slug, { dataModel: model });
+  const report = gradeChanged(slug, { dataModel: model }, { edition: 3 });
   const [pick, ...rest] = picks;
   if (pick === undefined) return { ...report, model };
   const choices = report.design!.questions.flatMap((it) => it.choices);

@@ -6,7 +6,7 @@ function offered(
   changes: Parameters<typeof judgeChanged>[1],
   attribute: string,
 ): string[] {
-  return judgeChanged(slug, changes)
+  return judgeChanged(slug, changes, 3)
     .questions.flatMap(({ choices }) => choices.map(({ answer }) => answer))
     .filter((answer) => answer.startsWith(`${attribute}=`));
 }

@@ -50,7 +50,7 @@ test.each([
   const answered = `${model}\n${addedLines(slug, model).find((it) => it.includes(words))}`;
   expect(rulesOn(slug, answered)).toEqual([]);
   expect(notChecked(slug, answered)).toContain(`${kind}-not-checked`);
-  expect(gradeChanged(slug, { dataModel: answered }).dataModel.points).toBe(10);
+  expect(gradeChanged(slug, { dataModel: answered }, { edition: 3 }).dataModel.points).toBe(10);
 });
 
 describe("data without a table", () => {

@@ -14,7 +14,9 @@ test.each([
   ["id=short-random, mode=insert", []],
   ["id=counter", []],
 ])("a new row with [%s]", (attributes, expected) => {
-  expect(gatesOf({ putTask, put: `API->>DB: write rows [${attributes}]` })).toMatchObject(expected);
+  expect(
+    gatesOf({ putTask, put: `API->>DB: write rows [${attributes}]`, edition: 3 }),
+  ).toMatchObject(expected);
 });
 
 test("a write that creates no row needs no ID", () => {

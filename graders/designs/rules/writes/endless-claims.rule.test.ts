@@ -43,7 +43,12 @@ test.each<ToyCase>([
 
 test("the choices are the steps that could end the claim", () => {
   const task = { claims: [{ ...CLAIM, endsIn: "get" }] };
-  const { questions } = judgeToy({ task, put: take(), get: "API->>DB: read rows + write rows" });
+  const { questions } = judgeToy({
+    task,
+    put: take(),
+    get: "API->>DB: read rows + write rows",
+    edition: 3,
+  });
   const question = questions.find(({ rule }) => rule === "ask-claim-end");
   expect(question?.choices.map(({ answer }) => answer)).toEqual([
     "freedStep=get.write-rows",

@@ -21,7 +21,7 @@ test.each([
   ["clock, mode=overwrite", 7, 2, "id-collision"],
   ["local-counter, mode=overwrite", 7, 2, "id-collision"],
 ])("id=%s for a key of %i characters, in edition %i: %s", (id, length, edition, rule) => {
-  const text = answerSheet({ keyLength: `${length}` })
+  const text = answerSheet({ keyLength: `${length}` }, 3)
     .replace(/\[id=[^\]]*\]/, `[id=${id}]`)
     .replace(/^edition: .*/m, `edition: ${edition}`);
   const { design, reached } = gradeWorksheet(SHORTENER, parseWorksheet(text), {

@@ -16,7 +16,7 @@ function judgeEngine(key: string, answer = "") {
     Recorder->>Trades DB: write trades [key=${key}]`;
   const boxes =
     "| Engines | service | 1 | | 3 | |\n| Journal | queue | | | | |\n| Results | bus | | | | |";
-  return judgeChanged("stock-exchange", { boxes, requests: { place } });
+  return judgeChanged("stock-exchange", { boxes, requests: { place } }, 3);
 }
 
 const rulesIn = ({ checks }: ReturnType<typeof judgeEngine>) =>

@@ -15,8 +15,9 @@ const request = {
   hints: false,
   katas: [],
 } as const;
-const FULL = renderMarkdown({ ...request, audience: "answers" });
-const BLANK = renderMarkdown({ ...request, audience: "candidate" });
+const FULL = renderMarkdown({ ...request, audience: "answers", edition: 3 });
+const BLANK = renderMarkdown({ ...request, audience: "candidate", edition: 3 });
+const WITHOUT_TICKS = renderMarkdown({ ...request, audience: "answers" });
 const grade = (text: string) =>
   gradeWorksheet(system, parseWorksheet(text), { hints: false, threshold: 60 });
 
@@ -46,7 +47,8 @@ test.each([
   ["Read the feed\n", "#### Cache first"],
   ["sequenceDiagram", `%% ${"word ".repeat(500)}`],
 ])("note %# below %j costs nothing", (place, note) => {
-  expect(grade(FULL.replace(place, `$&\n\n${note}\n`)).total.points).toBe(100);
+  for (const sheet of [FULL, WITHOUT_TICKS])
+    expect(grade(sheet.replace(place, `$&\n\n${note}\n`)).total.points).toBe(100);
 });
 
 test("an unclosed API block ends where the design starts", () => {

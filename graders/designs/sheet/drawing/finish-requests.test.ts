@@ -42,7 +42,7 @@ test.each<[string, string, string, ExpectedFinding[]]>([
   ["a worker polls for the row", ACCEPT, POLL, []],
   ["the worker passes the row over", ACCEPT.replace("pending", "done"), POLL, MISSING],
 ])("%s", (_, pay, jobs, expected) => {
-  const verdict = judgeChanged("payments", { requests: { pay }, jobs });
+  const verdict = judgeChanged("payments", { requests: { pay }, jobs }, 3);
   expect(findingsIn(verdict, "request.pay")).toMatchObject(expected);
   if (expected.length === 0) expect(findingsIn(verdict, "crash")).toEqual([]);
 });

@@ -64,9 +64,10 @@ describe("the user's own names for data", () => {
     expect(question).toMatchObject({ rule: "ask-data", params: { name: "things" } });
     expect(question!.choices.map(({ meaning }) => meaning)).toEqual([
       "a key and its long URL",
+      SHORTENER.design!.data["clicks"]!.label,
       "Something else",
     ]);
-    expect(readings(withEdits(sheet, question!.choices[1]!.edits))).toEqual([
+    expect(readings(withEdits(sheet, question!.choices[2]!.edits))).toEqual([
       ["things", undefined, "answer"],
       ["stuff", "links", "use"],
     ]);

@@ -62,7 +62,7 @@ test("a follow-up that takes a hashed key for granted is never planned, and is d
 });
 
 test.each([FRAGILE, shortenerSheet()])("a sheet's own lines are graded like all of it", (sheet) => {
-  const short = ownLines(sheet, renderBlank(createVariant(SHORTENER)));
+  const short = ownLines(sheet, renderBlank(createVariant(SHORTENER), 3));
   expect(short.length).toBeLessThan(2500);
   expect(gradeNow(session(), short).total).toEqual(gradeNow(session(), sheet).total);
   expect(reviewDesign(session(), short)).toEqual(reviewDesign(session(), sheet));

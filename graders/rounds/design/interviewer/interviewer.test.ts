@@ -239,6 +239,7 @@ describe("estimates", () => {
         prefix: "decimal",
         hints: false,
         katas: [],
+        edition: 3,
       }),
     );
     expect(sheet.match(/^- `\w+`: [A-Z].*/gm)).toEqual(["- `rideRps`: Rides booked per second"]);

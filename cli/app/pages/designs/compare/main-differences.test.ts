@@ -103,7 +103,7 @@ test.for([
   ["whatsapp", "history-in-one-response", "doubt, doubtful"],
   ["url-shortener", "key-not-returned", "doubt, doubtful"],
   ["file-sync", "anybody-may-fetch", "doubt, doubtful"],
-  ["payments", "pending-forever", "doubt, doubtful"],
+  ["payments", "pending-forever", "failure, weaker"],
   ["hotel-booking", "cache-the-rows", "waste, weaker"],
 ] as const)("%s, %s begins with what is wrong in it", ([slug, file, expected]) => {
   const { read, mainOf } = setUp(slug);
