@@ -15,6 +15,7 @@ import { differByEdition } from "./differ-by-edition.ts";
 import { formatOf } from "./format-of.ts";
 import { gradeWorksheet } from "./grade-worksheet.ts";
 import { atVersion, versionOf } from "./worksheet-versions.ts";
+import { editionNumbered, isOutdated } from "../designs/task/editions/editions.ts";
 
 /** A sheet's grade that its author could not influence, except by the design itself. */
 export interface EqualGrade {
@@ -41,6 +42,8 @@ const NOTES = {
   earlierVersion: "The sheet is for an earlier version of the task, and was graded as today's.",
   otherEdition: (own: number, common: number): string =>
     `The sheet follows edition ${own} of the rules, and was graded by edition ${common}, like all others.`,
+  unaskedQuestions: (slug: string, common: number): string =>
+    `Edition ${common} asks questions that the sheet lacks. To get them, run: kata worksheet ${slug} --edition ${common} --out <file>`,
   assumptions: (ids: readonly string[]): string =>
     `The sheet was graded with the task's assumptions, not with its own values for: ${ids.join(", ")}.`,
   stubbornAssumptions: "The sheet states its assumptions more than once, and some are its own.",
@@ -82,11 +85,15 @@ export function gradeOnEqualTerms(
   const report = grade(equal);
   const { edition: own = 1 } = front;
   const hasOtherRules = own !== edition && differByEdition(grade(equal, own), report);
+  const lacksQuestions =
+    isOutdated(edition, editionNumbered(own)) &&
+    report.design?.checks.some(({ faults }) => faults.some(({ rule }) => rule === "not-answered"));
   const notes = [
     front.hasKeyEstimates && NOTES.wholeTask,
     front.isPartial === true && !report.reached && NOTES.partial,
     front.version < system.version && NOTES.earlierVersion,
     hasOtherRules && NOTES.otherEdition(own, edition),
+    lacksQuestions && NOTES.unaskedQuestions(system.slug, edition),
     isComparable ? changed.length > 0 && NOTES.assumptions(changed) : NOTES.stubbornAssumptions,
   ].filter((note) => typeof note === "string");
   return { sheet, report, isComparable, notes };

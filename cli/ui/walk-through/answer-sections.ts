@@ -15,6 +15,7 @@ const PAGES: readonly (readonly [id: string, title: string, ...headings: string[
   ["requirements", "Requirements and estimates", "Requirements", "Assumptions", "Estimates"],
   ["tables", "Tables and API", "Data model", "API"],
   ["request", "One request, from start to end", "One request, from start to end"],
+  ["challenges", "Challenges", "Challenges"],
   ["decisions", "Decisions", "Decisions"],
   ["deep-dives", "Deep dives", "Deep dives"],
   ["twists", "Twists", "Twists"],

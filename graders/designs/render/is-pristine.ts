@@ -37,9 +37,11 @@ export function isPristine(
   } catch {
     return false; // Its front matter was edited, so it has the user's work in it.
   }
+  // A task of an older edition embeds its notation. A sheet from when that edition was the newest does not.
+  const variants = [variant, { ...variant, system: today }];
   return [false, true].some((hints) =>
-    (["decimal", "binary"] as const).some(
-      (prefix) => render({ ...request, variant, hints, prefix }) === text,
+    (["decimal", "binary"] as const).some((prefix) =>
+      variants.some((it) => render({ ...request, variant: it, edition, hints, prefix }) === text),
     ),
   );
 }

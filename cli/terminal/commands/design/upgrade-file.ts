@@ -8,6 +8,8 @@ import {
 import {
   adoptEdition,
   createVariant,
+  editionForGuidedWork,
+  editionNumbered,
   ENGLISH_FORMAT,
   isOutdated,
   type NamedWorksheet,
@@ -94,8 +96,14 @@ function writeTypedCopy(
     hints: false,
     hasPractice: true,
     katas: [],
+    // This blank has the questions whose ticks the copy must keep.
+    edition: editionForGuidedWork(system.design),
   });
-  const text = upgradeSheet(system, sheet, blank);
+  const text = adoptEdition(
+    upgradeSheet(system, sheet, blank),
+    editionNumbered(system.design?.edition),
+    system,
+  );
   try {
     if (createFile(copyOf(file), text)) return copyOf(file);
   } catch (error) {

@@ -27,6 +27,11 @@ export const WORKSHEET = {
     { flags: "--hints", help: "add formulas, more estimates and hints for drawing" },
     { flags: "--binary", help: "print KiB, MiB, ... instead of KB, MB, ..." },
     {
+      flags: "--edition <number>",
+      help: "an earlier edition of the rules, for a class or a group",
+      parse: integerFrom("worksheet", "--edition", { min: 1, max: NEWEST_EDITION.number }),
+    },
+    {
       flags: "--level <level>",
       help: "for an interviewer: mid, senior (default) or staff",
       values: ["mid", "senior", "staff"],

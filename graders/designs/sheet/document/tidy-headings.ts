@@ -45,7 +45,9 @@ export function tidyHeadings(lines: readonly string[]): string[] {
     const isShallowest = level > Math.max(2, open.level) && level <= open.itemLevel;
     // A nonstandard "Background jobs" heading is a note, unless it follows Requests or Questions.
     const isStray = rank > 0 && id === "background jobs" && !/requests|questions/.test(open.id);
-    if (id !== "" && fits && !isStray && rank === bestRanks.get(id)) {
+    // So is a nonstandard "Questions" heading above the design, on a sheet that asks none.
+    const isEarly = rank > 0 && id === "questions" && /assumptions|estimates/.test(open.id);
+    if (id !== "" && fits && !isStray && !isEarly && rank === bestRanks.get(id)) {
       open = { id, level, isUnderlined, itemLevel: Infinity };
       tidy[at] = `## ${name}`;
     } else if (/requests|questions/.test(open.id) && (isShallowest || ITEM.test(title))) {

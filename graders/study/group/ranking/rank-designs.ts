@@ -116,7 +116,8 @@ export async function rankDesigns(
 /** A group without a folder of its own moves to a new edition once all of its sheets for a system have. */
 function earliestEdition(shares: readonly Share[], slug: string): number {
   const sheets = shares.flatMap(({ designs = [] }) => designs).filter((it) => it.system === slug);
-  const editions = sheets.map(({ sheet }) => parseWorksheet(sheet).front?.edition ?? 1);
+  const fronts = sheets.flatMap(({ sheet }) => parseWorksheet(sheet).front ?? []);
+  const editions = fronts.map(({ edition = 1 }) => edition);
   return Math.max(EDITION_OF_EARLY_GROUPS, Math.min(...editions));
 }
 
