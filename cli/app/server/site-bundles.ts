@@ -80,7 +80,7 @@ const BUNDLES: readonly (readonly [path: RegExp, name: string])[] = [
   [/\/docs\/|^\/\w+\/\w+\.md$/, "manual"],
   [/^\/computed\/(?:systems\.json|offers\.json|outlines\/)/, "systems"],
   [/^\/computed\/answers\/([a-z\d-]+)\./, "answer-$1"],
-  [/^\/computed\/candidate\/([a-z\d-]+)\./, "sheet-$1"],
+  [/^\/computed\/(?:candidate|round)\/([a-z\d-]+)\./, "sheet-$1"],
   [/\/dist\/worksheets\/([a-z\d-]+)\./, "system-$1"],
   [/\/worksheets\/systems\/([a-z\d-]+)[./]/, "definition-$1"],
   [/\/templates\/worksheets\//, "worksheets"],

@@ -22,7 +22,7 @@ test("sheets are graded in shards, with late rules, feedback and a platform's re
   expect(code).toBe(5);
   expect(grades).toMatchObject([
     { student: "ada", kind: "design", points: 100, pointsAfterLateRules: 90 },
-    { student: "bob", kata: "designs/url-shortener", status: "failed", points: 58 },
+    { student: "bob", kata: "designs/url-shortener", status: "failed", points: 55.2 },
     { student: "cy", status: "incomparable", pointsSoFar: 0 },
     { student: "di", status: "missing", points: 0 },
   ]);
@@ -40,9 +40,9 @@ test("sheets are graded in shards, with late rules, feedback and a platform's re
   const asAutograder = "submissions/bob.md --student student --format gradescope --out one";
   await place.kata(["class", "grade", ...asAutograder.split(" "), "--designs", "url-shortener"]);
   expect(JSON.parse(place.read("one/gradescope/results/student/results.json"))).toMatchObject({
-    score: 58,
+    score: 55.2,
     tests: [
-      { status: "failed", score: 58, max_score: 100, output: expect.stringContaining(MARKUP) },
+      { status: "failed", score: 55.2, max_score: 100, output: expect.stringContaining(MARKUP) },
     ],
   });
 });

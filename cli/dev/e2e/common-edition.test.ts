@@ -16,7 +16,7 @@ test("a new class takes its sheets' edition and keeps it, and an autograder take
   };
   expect(await grade("old")).toEqual([2, true]);
   expect(await grade("new")).toEqual([2, false]);
-  expect(await grade("old", "--student", "ada", "--out", "autograder")).toEqual([3, false]);
+  expect(await grade("old", "--student", "ada", "--out", "autograder")).toEqual([4, false]);
 });
 
 test("a group's folder that holds sheets already takes their edition", async () => {
@@ -41,5 +41,5 @@ test("a group's folder that holds sheets already takes their edition", async () 
     return JSON.parse(readFileSync(join(dir, folder, "rules.json"), "utf8")).edition;
   };
   expect(await editionOf("used")).toBe(2);
-  expect(await editionOf("empty")).toBe(3);
+  expect(await editionOf("empty")).toBe(4);
 });

@@ -137,7 +137,7 @@ test("designs are ranked by the receiver's own grade, whatever their files claim
   expect(stdout).toMatch(/1 +ours +passes 100/);
   expect(stdout).toContain("small: The sheet was graded with the task's assumptions");
   expect(stdout).toContain("Latency of redirect");
-  expect(stdout).toMatch(/overloaded +fails +3 of 6 +\$.*Peak/);
+  expect(stdout).toMatch(/overloaded +fails +2 of 6 +\$.*Peak/);
   expect(stdout).toMatch(/^A hot key +✓ +✓ .*\?/m);
   expect(stdout).toMatch(/overloaded: .*Web servers/);
   expect((await kata(group, "group compare . --csv")).stdout).toMatch(/1,"ours",100,.*"design"/);

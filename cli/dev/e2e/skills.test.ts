@@ -20,7 +20,7 @@ test("the terminal keeps the first grade of the user's own sheet, and of no othe
   }
   const status = await user.kata("status", "--html", "status.html");
   expect(status).toContain("1 design drawn, 0 katas solved");
-  expect(status).toMatch(/^Races +Not enough to say +Fixed after review in your last design$/m);
+  expect(status).toMatch(/^Races +Not enough to say +Fixed in your last design$/m);
   expect(status).toContain("tomorrow's drills will focus on Races.");
   const finding = "can get the same ID";
   expect(user.read("status.html")).toContain(finding);

@@ -26,7 +26,7 @@ export const COMPUTED = {
   /** Its `WalkThrough`, which repeats much and is therefore gzipped. */
   walkThrough: (slug: string): string => `/computed/answers/${slug}.walk-through.json.gz`,
   /** The text of `defaultSheet`. */
-  sheet: (slug: string, kind: SheetKind): string => `/computed/${kind}/${slug}.sheet.json`,
+  sheet: (slug: string, kind: Audience | "round"): string => `/computed/${kind}/${slug}.sheet.json`,
   /** By the name of a lesson or a technology's page: `ReadingDescription`. */
   readings: "/computed/readings.json",
   /** Its `LessonQuestion` list. The path ends as that of the lesson does, in the name of its chapter. */
@@ -53,6 +53,3 @@ export interface SiteContents {
 
 /** Files that are needed together, by path. A file that is not UTF-8 is in base64. */
 export type Bundle = Readonly<Record<string, string | { readonly base64: string }>>;
-
-/** `round` is the blank sheet in the edition of mock interviews. */
-export type SheetKind = Audience | "round";

@@ -1,5 +1,6 @@
 import { renderMarkdown } from "../../../graders/worksheets/index.ts";
 import {
+  type Audience,
   createVariant,
   editionForGuidedWork,
   type Overrides,
@@ -7,13 +8,12 @@ import {
 } from "../../../graders/designs/index.ts";
 import { kataRows } from "../../../graders/katas/index.ts";
 import type { CliContext } from "../../context.ts";
-import type { SheetKind } from "../api/site-contents.ts";
 
-/** A system's sheet with its usual units, and without hints. */
+/** A system's sheet with its usual units, and without hints. `round` is the blank sheet in the edition of mock interviews. */
 export async function defaultSheet(
   ctx: CliContext,
   system: System,
-  kind: SheetKind,
+  kind: Audience | "round",
   overrides: Overrides = {},
 ): Promise<string> {
   return renderMarkdown({

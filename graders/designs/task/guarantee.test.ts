@@ -53,18 +53,24 @@ describe.each(systemSources(PACKAGE_ROOT).map(({ slug }) => slug))("%s", (slug) 
     expect(Object.keys(breaches).toSorted()).toEqual(checked.map(({ id }) => id).toSorted());
   });
 
-  test.for(checked)("kata finds that it is not true that $that", ({ id, sinceEdition = 2 }) => {
-    const { wrongDesign, edits = [], rule, withoutTicks } = breaches[id]!;
-    const skipsIncidents = !(rule in INCIDENTS_RULE.messages);
-    for (const edition of new Set([sinceEdition, Math.max(sinceEdition, 3)])) {
-      const broken = gradeEdited(slug, { wrongDesign, edits }, { edition, skipsIncidents });
-      expect(findingsOfOurs(edition)).not.toContain(rule);
-      expect(findingsOf(broken)).toContain(rule);
-    }
-    // Without ticks, another rule may find the breach.
-    const drawn = { edits: [], ...(withoutTicks ?? breaches[id]) };
-    expect(findingsOf(gradeEdited(slug, drawn, { skipsIncidents }))).not.toEqual([]);
-  });
+  test.for(checked)(
+    "kata finds that it is not true that $that",
+    ({ id, sinceEdition = 2, lastEdition }) => {
+      const { wrongDesign, edits = [], rule, withoutTicks } = breaches[id]!;
+      const skipsIncidents = !(rule in INCIDENTS_RULE.messages);
+      for (const edition of new Set([sinceEdition, Math.max(sinceEdition, 3)])) {
+        const broken = gradeEdited(slug, { wrongDesign, edits }, { edition, skipsIncidents });
+        expect(findingsOfOurs(edition)).not.toContain(rule);
+        expect(findingsOf(broken)).toContain(rule);
+      }
+      if (lastEdition !== undefined) return;
+      // Without ticks, another rule or an open question may keep the breach from passing.
+      const drawn = { edits: [], ...(withoutTicks ?? breaches[id]) };
+      expect(
+        gradeEdited(slug, drawn, { skipsIncidents }).design!.checks.flatMap(({ faults }) => faults),
+      ).not.toEqual([]);
+    },
+  );
 
   test.for(challenges)(
     "the challenge $id can fail, and no broken promise passes it",

@@ -12,5 +12,6 @@ export const Guarantee = z.strictObject({
   shownBy: z.array(Condition).min(1).optional(),
   isUnstated: z.boolean().optional(),
   sinceEdition,
+  lastEdition: z.int().positive().optional(),
 });
 export type Guarantee = z.infer<typeof Guarantee>;

@@ -1,13 +1,13 @@
-import type { Overrides, System } from "../../../../graders/designs/index.ts";
+import type { Audience, Overrides, System } from "../../../../graders/designs/index.ts";
 import type { CliContext } from "../../../context.ts";
-import { COMPUTED, type SheetKind } from "../../../workspace/api/site-contents.ts";
+import { COMPUTED } from "../../../workspace/api/site-contents.ts";
 import { readComputedOfSystem } from "../engine/read-computed.ts";
 
 /** The export has written each system's sheets, so the engine need not download what renders them. */
 export async function defaultSheet(
   ctx: CliContext,
   system: System,
-  kind: SheetKind,
+  kind: Audience | "round",
   overrides: Overrides = {},
 ): Promise<string> {
   const { slug } = system;

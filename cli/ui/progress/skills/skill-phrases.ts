@@ -86,7 +86,7 @@ export function recordOf({ evidence }: SkillReport): string[] {
     const { length: count } = pieces;
     const right = pieces.filter(({ score }) => 100 * score >= LIMITS.strongPercent).length;
     if (count === 0) return [];
-    const missed = pieces.every(isFixed) ? "Fixed after review" : "Missed";
+    const missed = pieces.every(isFixed) ? "Fixed" : "Missed";
     if (count === 1) return `${right === 1 ? "Right" : missed} in your last ${one}`;
     if (right === count) return `Right in your last ${count} ${several}`;
     return right === 0

@@ -175,6 +175,7 @@ export const DESIGN_PARTS: readonly DescribedPart[] = [
       "Set it if only the interviewer's clarifications ask for it, and the sheet does not. No verdict lists such a promise.",
     sinceEdition:
       "The first edition of the rules that checks it. On older sheets, it is listed as not checked.",
+    lastEdition: "The last edition that checks it.",
   }),
   part("Incident", TaskIncident, {
     event:

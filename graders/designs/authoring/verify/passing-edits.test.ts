@@ -38,7 +38,7 @@ test("a table's mutant points to its entity", () => {
 });
 
 test.each([
-  ["CRLF", { design: { ...TASK, answer: TASK.answer.replaceAll("\n", "\r\n") } }],
+  ["CRLF", { design: { ...TASK, edition: 3, answer: TASK.answer.replaceAll("\n", "\r\n") } }],
   ["the first edition", { design: { ...TASK, edition: 1 } }],
 ])("a task with %s gets advice at the right line", (_, changes) => {
   const { line } = adviceFor({ ...SHORTENER, ...changes }).find(({ message }) =>

@@ -91,3 +91,8 @@ test("the estimates that were answered count, although others were skipped", asy
   const { estimating } = await evidenceAfter(skipEstimates(SOUND.replace("35 GB", "")));
   expect(estimating?.trials).toHaveLength(2);
 });
+
+test("an operation that was corrected after the first review is marked as fixed", async () => {
+  const { apis } = await evidenceAfter(SOUND.replace("POST /urls", "GET /urls/create"), SOUND);
+  expect(apis?.trials?.filter(({ score }) => score < 1)).toMatchObject([{ isFixed: true }]);
+});
