@@ -8,6 +8,7 @@ import {
   skipEstimates,
   textOf,
   withEdits,
+  withFigures,
 } from "../../../../graders/designs/index.ts";
 import { Button } from "../../../ui/parts/button.tsx";
 import { withCode } from "../findings/findings.tsx";
@@ -107,10 +108,14 @@ function usePrompt(item: OpenItem, { diagram, marks, edit }: StepEditing): Promp
     case "draw":
       return { title: "The board is empty", action: ["Draw", () => dispatch.showStage("draw")] };
     case "trace": {
-      const { label, task } = subject?.task.requests[item.request] ?? {};
+      const { label, task = "" } = subject?.task.requests[item.request] ?? {};
       const trace: Action = ["Trace it", () => dispatch.traceRequest(item.request)];
       if (!item.isBegun)
-        return { title: `“${label}” is not traced yet`, text: task, action: trace };
+        return {
+          title: `“${label}” is not traced yet`,
+          text: subject && withFigures(task, subject.system, subject.amounts),
+          action: trace,
+        };
       return {
         title: `“${label}” lacks a step`,
         text: item.lack,
