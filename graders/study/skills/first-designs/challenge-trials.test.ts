@@ -93,6 +93,9 @@ test("the estimates that were answered count, although others were skipped", asy
 });
 
 test("an operation that was corrected after the first review is marked as fixed", async () => {
-  const { apis } = await evidenceAfter(SOUND.replace("POST /urls", "GET /urls/create"), SOUND);
+  const { apis } = await evidenceAfter(
+    SOUND.replace("201 {key}", "204\n// createUrl: the short URL is missing"),
+    SOUND,
+  );
   expect(apis?.trials?.filter(({ score }) => score < 1)).toMatchObject([{ isFixed: true }]);
 });
