@@ -50,7 +50,7 @@ const FAULTY = answersAndEdits("0.4.0")
 /** All that the grade, the board's coach, the interviewer and the report decide about a sheet. */
 function decisionsOn(system: System, text: string) {
   const sheet = parseWorksheet(text);
-  const { report, calculation, findings, repairOf } = runSheet(system, text, {});
+  const { report, calculation, findings } = runSheet(system, text, {});
   const subject = subjectOf(system, sheet);
   return {
     report: gradeWorksheet(system, sheet, { hints: true, threshold: 60, isReady: () => true }),
@@ -66,7 +66,6 @@ function decisionsOn(system: System, text: string) {
       calculation &&
       leftToDo(report, calculation.blueprint, findings).map(({ says, line }) => [says.rule, line]),
     remedies: findings.map((it) => remedyFor(subject!, calculation!, it)),
-    repair: findings[0] && repairOf(findings[0]),
     weakPoints: weakPoints(report).map(({ key, question }) => [key, question?.lines]),
     lines: (["terminal", "app"] as const).flatMap((face) =>
       reportSections(report, face).map(({ id, lines }) => [

@@ -130,7 +130,6 @@ export {
   type Step,
   diagramNow,
 } from "./sheet/edit/read-board.ts";
-export type { Repair } from "./sheet/edit/repair.ts";
 export { editSketch, type Note, type Row, setNote } from "./sheet/edit/sketch.ts";
 export { setDataMeaning } from "./sheet/edit/edit-data-lines.ts";
 export { ownNamesIn } from "./review/verdict/own-names-in.ts";
@@ -177,16 +176,16 @@ export * from "./review/challenges/challenge-verdict.ts";
 export { editionForGuidedWork } from "./task/editions/task-in-edition.ts";
 export { amountText, loadSources } from "./calculate/load-sources.ts";
 export { type Loss, lossesOf } from "./review/advice/losses.ts";
-export { biggestImprovement, holdingsOf, remedyFor } from "./review/advice/remedies.ts";
+export { holdingsOf, remedyFor } from "./review/advice/remedies.ts";
 export { holdingsText } from "./review/advice/remedy-messages.ts";
-export { isAboutSize, repairsFor } from "./review/advice/repairs.ts";
+export { isAboutSize } from "./review/advice/is-about-size.ts";
 export { resizeBox } from "./review/advice/resize-box.ts";
 export { NO_REVIEW, type Review } from "./review/advice/review.ts";
 export { sizeArithmetic } from "./review/advice/size-arithmetic.ts";
 export { type Stake, stakeAtBox, stakeOf, stakeOfDelay } from "./review/advice/stakes.ts";
 export type { ListedToDo, WrittenPart } from "./review/advice/to-do.ts";
 export { type AgendaEntry, agendaOf, REQUESTS_ENTRY } from "./review/agenda/agenda.ts";
-export { type SuggestedChange, suggestChange } from "./review/agenda/suggest-change.ts";
+export { type SuggestedChange, suggestChange } from "./review/agenda/suggest/suggest-change.ts";
 export { placeOf } from "./review/agenda/place.ts";
 export { techniqueUsed } from "./review/challenges/technique-used.ts";
 export type { Challenge } from "./task/challenge.ts";

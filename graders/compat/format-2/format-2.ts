@@ -45,7 +45,6 @@ export const FORMAT_2: SheetFormat = {
     isWhole ? [...checkRaces(blueprint), ...checkRetries(blueprint), checkCrashes(blueprint)] : [],
   holds,
   checkWorkingRequests: () => [],
-  repairCrash: () => undefined,
   taskProblems: () => [],
   changesLineOffset: 0,
 };

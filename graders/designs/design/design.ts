@@ -62,6 +62,8 @@ export interface Hop {
   /** Its place among the steps of its message. */
   readonly part: number;
   readonly attributes: Attributes;
+  /** Without kata's assumptions. Absent if `attributes` has none. */
+  readonly stated?: Attributes;
   readonly from: Box;
   readonly to: Box;
   /** The hop that brought the request to `from`. */

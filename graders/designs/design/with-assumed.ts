@@ -10,7 +10,8 @@ export function withAssumed(design: Design, values: readonly AssumedValue[]): De
     const attributes: Record<string, string> = { ...hop.attributes };
     for (const { attribute, value, steps } of values)
       if (steps.some((step) => isAt(step, hop))) attributes[attribute] = value;
-    const copy = { ...hop, attributes, parent: hop.parent && copyOf(hop.parent) };
+    const { stated = hop.attributes } = hop;
+    const copy = { ...hop, attributes, stated, parent: hop.parent && copyOf(hop.parent) };
     copies.set(hop, copy);
     return copy;
   };

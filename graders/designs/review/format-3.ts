@@ -8,7 +8,6 @@ import { TYPED } from "../sheet/edit/dialect.ts";
 import { readDesign } from "../sheet/read-design.ts";
 import { DRAFT_EDITION } from "../task/editions/editions.ts";
 import { checkWorkingRequests } from "./advice/early-checks.ts";
-import { repairCrash } from "./advice/repair-crash.ts";
 import { typedTaskProblems } from "./typed-task-problems.ts";
 import { withExcusedCrashes } from "./verdict/excused-crashes.ts";
 import type { SheetFormat } from "./verdict/sheet-format.ts";
@@ -32,7 +31,6 @@ export const FORMAT_3: SheetFormat = {
   holds,
   findStep,
   checkWorkingRequests,
-  repairCrash,
   taskProblems: typedTaskProblems,
   changesLineOffset: 1_000,
 };

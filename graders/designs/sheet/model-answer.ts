@@ -26,7 +26,7 @@ function requirementLine({ text, target }: Requirement): string {
   return `- ${text}${target === undefined ? "" : ` Target: ${target}.`}`;
 }
 
-function entityLine(entity: Entity): string {
+export function entityLine(entity: Entity): string {
   const { columns, indexes = [] } = entity;
   const list = columns.map(({ name, key }) => (key === undefined ? name : `${name} ${key}`));
   const clauses = indexes.map((it) => `index (${it.join(", ")})`);

@@ -38,15 +38,15 @@ export function stepIdea({ data, requests }: DesignTask, request: string, step: 
   switch (verb) {
     case "read":
     case "write":
-      return `Add this data to a store${kinds ? ` (${kinds})` : ""}, with an arrow from a service. In Trace, click “${verb}” on its row.`;
+      return `Add a step in which a server ${verb}s this data${kinds ? ` (${kinds})` : " in a store"}.`;
     case "call":
-      return "Add a provider, with an arrow from one of your servers. In Trace, click it.";
+      return "Add a provider, and a step in which one of your servers calls it.";
     case "visit":
-      return "Add a provider, with an arrow from the client. In Trace, click it.";
+      return "Add a provider, and a step in which the client calls it.";
     case "push":
-      return "Draw an arrow from a server to the client that waits. In Trace, click that client.";
+      return "A server cannot call a phone. The phone keeps a connection open (a WebSocket), and the server pushes through it.";
     case "hold":
-      return "In the menu of the client's step, keep the connection open, or poll on a timer.";
+      return "Let the client hold a connection open (a WebSocket), or ask again every few seconds (polling).";
     case "send":
       return "Add a queue, with a worker behind it, and trace the request through both.";
     default:

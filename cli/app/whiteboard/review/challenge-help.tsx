@@ -1,4 +1,4 @@
-import { type ReactElement, type ReactNode, use, useMemo } from "react";
+import { Fragment, type ReactElement, type ReactNode, use, useMemo } from "react";
 import {
   type Challenge,
   inOwnWords,
@@ -8,7 +8,6 @@ import {
   statementOf,
   suggestChange,
   type SuggestedChange,
-  techniqueOf,
 } from "../../../../graders/designs/index.ts";
 import { Button } from "../../../ui/parts/button.tsx";
 import { ADDRESS } from "../../../workspace/api/addresses.ts";
@@ -20,7 +19,17 @@ import { keepingPlaces } from "../layout/keep-places.ts";
 import { CompareAddress, usePage } from "../state/page.ts";
 import { useWhiteboard, type Whiteboard } from "../state/whiteboard.ts";
 import { changeLines } from "./change-lines.ts";
+import { partBehind } from "./written-part.tsx";
 import { choiceText } from "./choice-text.ts";
+
+const PART_IDEAS = {
+  dataModel:
+    "A table lists what you store. `pk` marks the columns that identify a row, and an `index` finds rows by other columns.",
+  api: "An operation says what the client sends, and after the arrow what comes back.",
+  estimates: "Divide each daily figure by 100,000 to get a rate per second.",
+};
+
+const MAX_UNFOLDED_LINES = 7;
 
 interface Props {
   readonly guide: Challenge | undefined;
@@ -30,28 +39,32 @@ interface Props {
 /** The answer to "I don't know": the idea with its name, the change on this board, and where to read more. */
 export function ChallengeHelp({ guide, item }: Props): ReactElement {
   const { slug } = usePage().system;
-  const { sheet, subject, run } = useWhiteboard();
+  const whiteboard = useWhiteboard();
+  const { sheet, subject } = whiteboard;
   const change = useMemo(
-    () =>
-      subject && run?.report.design
-        ? suggestChange(subject, sheet.text, run.report.design, item)
-        : undefined,
-    [subject, run, sheet.text, item],
+    () => subject && suggestChange(subject, sheet.text, item),
+    [subject, sheet.text, item],
   );
-  const [attribute = "", value = ""] = change?.choice?.answer.split("=") ?? [];
-  const technique = techniqueOf(attribute, value) ?? guide?.techniques.join(", ");
+  // The challenge's own explanation describes our steps.
+  const isOurs = guide !== undefined && (change === undefined || change.borrows === "steps");
+  const ownIdea = item.kind === "trace" || change?.borrows === "steps" ? undefined : change?.idea;
+  const name = guide?.techniques.find((it) => it === change?.idea?.name) ?? guide?.techniques[0];
+  const idea = isOurs ? { name, meaning: guide.explanation } : ownIdea;
+  const part = item.kind === "write" ? item.part : partBehind(whiteboard, item);
+  const advice = idea?.meaning || adviceOn(whiteboard, item) || (part && PART_IDEAS[part]);
+  const isReading = item.kind === "choose" && item.answerBy === "reading";
   // Only the user's own design has an address to come back to.
   const stage = use(HasLessons) && use(CompareAddress) !== undefined && guide?.stage;
   return (
     <section className="challenge-help" aria-label="Help" aria-live="polite">
-      {guide && (
-        <>
-          <h4 className="technique">{technique}</h4>
-          <p>{withCode(guide.explanation)}</p>
-        </>
+      {idea && <h4 className="technique">{idea.name}</h4>}
+      {advice && <p>{withCode(advice)}</p>}
+      {change && <h5>{isReading ? "If no answer below fits" : "On your board"}</h5>}
+      {change ? (
+        <ChangeToMake item={item} change={change} />
+      ) : (
+        !advice && <p>Pick what is true of your design.</p>
       )}
-      <h5>On your board</h5>
-      <ChangeToMake item={item} change={change} />
       <div onClick={() => guide && leftChallenges.set(slug, guide.id)}>
         {stage ? (
           <a href={`#${ADDRESS.answerPart(slug, stage)}`}>See it in the walk-through</a>
@@ -64,46 +77,51 @@ export function ChallengeHelp({ guide, item }: Props): ReactElement {
 }
 
 /** The user types a change to one step. kata offers to make a larger one. */
-function ChangeToMake({
-  item,
-  change,
-}: {
-  item: OpenItem;
-  change: SuggestedChange | undefined;
-}): ReactNode {
-  const whiteboard = useWhiteboard();
-  const { sheet } = whiteboard;
+function ChangeToMake({ item, change }: { item: OpenItem; change: SuggestedChange }): ReactNode {
+  const { sheet, subject } = useWhiteboard();
   if (
-    change?.choice &&
+    change.choice &&
     item.kind === "choose" &&
     item.answerBy === "setting" &&
     item.says.rule !== "ask-partition-keys"
   )
     return <p>This works: {withCode(choiceText(item.question, change.choice))}</p>;
-  const { lines = [], phrase } = change ? changeLines(sheet.text, change.changedSheet) : {};
+  const { lines, phrase } = changeLines(sheet.text, change.changedSheet);
   if (phrase !== undefined)
     return (
       <>
         <p>Click the step {phrase.step}, and type:</p>
         <pre>{phrase.text}</pre>
-        <p>{withCode(change?.choice?.meaning ?? adviceOn(whiteboard, item))}</p>
       </>
     );
-  return (
-    <>
-      <p>{withCode(adviceOn(whiteboard, item))}</p>
-      {change && (
-        <>
-          <pre>
-            {lines.map(({ text, isRemoved }, at) =>
+  const requests = [...new Set(lines.map(({ request }) => request))];
+  const list = (
+    <pre>
+      {requests.map((id) => (
+        <Fragment key={id ?? ""}>
+          {id && <b>{subject?.task.requests[id]?.label ?? "Background job"}</b>}
+          {lines
+            .filter(({ request }) => request === id)
+            .map(({ text, isRemoved }, at) =>
               isRemoved ? <del key={at}>{text}</del> : <ins key={at}>{text}</ins>,
             )}
-          </pre>
-          <Button onClick={() => sheet.edit(keepingPlaces(() => change.changedSheet))}>
-            Make this change
-          </Button>
-        </>
+        </Fragment>
+      ))}
+    </pre>
+  );
+  return (
+    <>
+      {lines.length > MAX_UNFOLDED_LINES ? (
+        <details>
+          <summary>Show the {lines.length} changed lines</summary>
+          {list}
+        </details>
+      ) : (
+        list
       )}
+      <Button onClick={() => sheet.edit(keepingPlaces(() => change.changedSheet))}>
+        Make this change
+      </Button>
     </>
   );
 }
@@ -116,6 +134,7 @@ function adviceOn({ subject, run }: Whiteboard, item: OpenItem): string {
   const remedy = finding && remedyFor(subject, run.calculation, finding);
   const says = inOwnWords(run.calculation.blueprint, remedy ?? finding ?? item.says);
   const { hint, why } = messageOf(says);
-  const advice = [finding ? statementOf(says) : why, hint].filter(Boolean).join(" ");
-  return advice || "Pick what is true of your design. If nothing fits, add what is missing.";
+  // A hint that quotes the worksheet's notation is of no use on the board.
+  const isForBoard = hint !== undefined && !/\[|\w=|->>/.test(hint);
+  return isForBoard ? hint : finding ? statementOf(says) : (why ?? "");
 }

@@ -1,4 +1,5 @@
 import {
+  isAnswerLine,
   parseMessage,
   printPhrases,
   readBoard,
@@ -7,15 +8,23 @@ import {
 import { firstFieldOf } from "../state/graded-parts.ts";
 
 interface Change {
-  readonly lines: readonly { readonly text: string; readonly isRemoved: boolean }[];
-  /** The first new phrase, if the change only rewords steps. */
-  readonly phrase: { readonly step: string; readonly text: string } | undefined;
+  readonly lines: readonly {
+    readonly text: string;
+    readonly isRemoved: boolean;
+    readonly request: string | undefined;
+  }[];
+  /** The new phrase, if the change only rewords one step. */
+  readonly phrase:
+    { readonly line: number; readonly step: string; readonly text: string } | undefined;
 }
 
 /** One thing that a design states, in the board's words. */
 interface Statement {
   /** The ID of a step's request. */
   readonly request?: string;
+  readonly line?: number;
+  /** Whether phrases say all that a step states. */
+  readonly isTypable?: boolean;
   readonly place: string;
   readonly text: string;
 }
@@ -29,21 +38,16 @@ export function changeLines(before: string, after: string): Change {
     removed.push(...old.filter((it, at) => !isSame(it, now[at])));
     added.push(...now.filter((it, at) => !isSame(it, old[at])));
   }
-  const [first] = added;
+  const [[was], [first]] = [removed, added];
   const isReworded =
-    first?.request !== undefined &&
-    added.length === removed.length &&
-    added.every(
-      (it, at) =>
-        it.request !== undefined &&
-        it.place === removed[at]?.place &&
-        removed.every(({ text }) => text !== it.text),
-    );
+    removed.length + added.length === 2 && first?.place === was?.place && first?.isTypable === true;
   return {
-    phrase: isReworded
-      ? { step: `“${removed[0]?.text || first.place}”`, text: first.text }
-      : undefined,
-    lines: [...removed, ...added].map(({ place, text }, at) => ({
+    phrase:
+      isReworded && was?.line
+        ? { line: was.line, step: `“${was.text || was.place}”`, text: first.text }
+        : undefined,
+    lines: [...removed, ...added].map(({ place, text, request }, at) => ({
+      request,
       text: [place, text].filter(Boolean).join(": "),
       isRemoved: at < removed.length,
     })),
@@ -66,20 +70,32 @@ function statementsIn(sheet: string): Statement[] {
     statements.push({ place: `Box ${row.box}`, text: cells.filter(Boolean).join(", ") });
   }
   for (const { id, steps } of diagrams)
-    for (const { from, to, text, frames, arrow, isReply } of steps) {
-      const remarks = [...frames.map(({ label }) => label), ...(arrow === "open" ? ["async"] : [])];
+    for (const { from, to, text, frames, arrow, isReply, line } of steps) {
+      const remarks = [
+        ...frames.map(({ label }) => label.replace("[] ", "")).filter(Boolean),
+        ...(arrow === "open" ? ["async"] : []),
+      ];
       const place = `${from} → ${to}${remarks.length > 0 ? ` (${remarks.join(", ")})` : ""}`;
-      statements.push({
-        request: id,
-        place,
-        text: isReply ? "response" : printPhrases(parseMessage(text).parts),
-      });
+      const { parts, comment } = parseMessage(text);
+      const phrased = parts.map(({ words, pairs = [] }) => ({
+        words,
+        pairs: pairs.filter(hasPhrase),
+      }));
+      const isTypable = !printPhrases(parts).includes("[");
+      const label = isTypable
+        ? printPhrases(parts)
+        : [printPhrases(phrased).replace("[]", ""), comment].filter(Boolean).join(": ");
+      statements.push({ request: id, line, place, isTypable, text: isReply ? "response" : label });
     }
   for (const part of ["dataModel", "api"] as const)
     for (const text of firstFieldOf(sheet, part)?.raw.split("\n") ?? [])
-      statements.push({ place: "", text });
+      if (text !== "" && !isAnswerLine(text)) statements.push({ place: "", text });
   const policy = writtenPolicy(sheet);
   return policy === "" ? statements : [...statements, { place: "Policy", text: policy }];
+}
+
+function hasPhrase(pair: readonly [string, string]): boolean {
+  return !printPhrases([{ words: "call", pairs: [pair] }]).includes("[");
 }
 
 function without(statements: readonly Statement[], others: readonly Statement[]): Statement[] {

@@ -19,8 +19,6 @@ import {
   type Overrides,
   PASS_MARK_PERCENT,
   readSheet,
-  type Repair,
-  repairsFor,
   type Subject,
   type System,
   type Worksheet,
@@ -37,7 +35,6 @@ export interface Run {
   /** Undefined for a sheet with one drawn diagram. */
   readonly calculation: Calculation | undefined;
   readonly findings: readonly ReportedFinding[];
-  readonly repairOf: (finding: ReportedFinding) => Repair | undefined;
   readonly adviseOnEdition: () => EditionAdvice | null;
 }
 
@@ -58,7 +55,6 @@ export function runSheet(
       awaitsIncidents: false,
       calculation: undefined,
       findings: [],
-      repairOf: () => undefined,
       adviseOnEdition: () => null,
     };
   const calculation = calculateSheet(subject, sheet);
@@ -72,7 +68,6 @@ export function runSheet(
     awaitsIncidents,
     calculation,
     findings: findingsOf(report.design, calculation, subject.format),
-    repairOf: repairsFor(subject, text, calculation.blueprint),
     adviseOnEdition: () => adviseOnEdition(definition, sheet, report, options),
   };
 }

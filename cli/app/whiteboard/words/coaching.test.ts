@@ -1,8 +1,6 @@
 import { describe, expect, test } from "vitest";
-import {
-  biggestImprovement,
-  remedyFor,
-} from "../../../../graders/designs/review/advice/remedies.ts";
+import { improvementsOf } from "../../../../graders/designs/review/advice/improvements.ts";
+import { remedyFor } from "../../../../graders/designs/review/advice/remedies.ts";
 import { statementOf } from "../../../../graders/designs/review/wording/word.ts";
 import { PACKAGE_ROOT } from "../../../../graders/files/package-root.ts";
 import { loadSources } from "../../../../graders/designs/calculate/load-sources.ts";
@@ -27,6 +25,7 @@ function open(slug: string) {
     prefix: "decimal",
     hints: false,
     katas: [],
+    edition: 3,
   });
   return { blank, subject: subjectOf(variant.system, parseWorksheet(blank))! };
 }
@@ -36,7 +35,7 @@ test.for([...findSystems(PACKAGE_ROOT).keys()])(
   (slug) => {
     const { subject } = open(slug);
     const ours = calculateOurs(subject);
-    expect(biggestImprovement(subject, ours)).toBeUndefined();
+    expect(improvementsOf(subject, ours)).toEqual([]);
     for (const box of ours.sizes.keys()) {
       const words = [
         sizeArithmetic(ours, box.name),
@@ -122,11 +121,11 @@ describe("a newcomer's Twitter", () => {
   });
 
   test.for([
-    ["prepare-answer", whole.replace(/.*Cache: \w+ feeds.*\n/g, "")],
-    ["use-cdn", withoutCdn],
-    ["use-cache", whole],
-  ] as const)("the biggest improvement can be: %s", ([rule, text]) => {
-    expect(biggestImprovement(subject, look(text).calculation)?.rule).toBe(rule);
+    ["prepare", whole.replace(/.*Cache: \w+ feeds.*\n/g, "")],
+    ["cdn", withoutCdn],
+    ["cache", whole],
+  ] as const)("the biggest improvement can be: %s", ([fix, text]) => {
+    expect(improvementsOf(subject, look(text).calculation)[0]?.fix).toBe(fix);
   });
 
   test.for([

@@ -11,9 +11,12 @@ import type { Audience } from "../../render/render-sheet.ts";
 import { parseWorksheet } from "../../sheet/document/parse-worksheet.ts";
 import { createVariant } from "../../task/variant.ts";
 import { blueprintFor } from "../verdict/blueprint-for.ts";
-import { findingsOf } from "./findings.ts";
+import { findingsOf, type ReportedFinding } from "./findings.ts";
 import { leftToDo } from "./left-to-do.ts";
-import { isAboutSize, repairsFor } from "./repairs.ts";
+import { isAboutSize } from "./is-about-size.ts";
+import { notationFinder } from "./notation/find-notation.ts";
+import { sizeArithmetic } from "./size-arithmetic.ts";
+import { withEdits } from "../../design/open-question.ts";
 import { needsOf, undrawnSteps } from "./request-needs.ts";
 import { resizeBox } from "./resize-box.ts";
 
@@ -41,7 +44,17 @@ function open(slug: string) {
       toDo: leftToDo(report, blueprint, findings),
       // The first thing to do on the board, with the estimates left aside.
       move: leftToDo(report, blueprint, findings).find(({ kind }) => kind !== "estimate"),
-      repairOf: repairsFor(subject, text, blueprint),
+      fixed: (finding: ReportedFinding): string => {
+        const { notation, replacesLines } = notationFinder(
+          subject,
+          sheet,
+          report.design!,
+        )(finding)!;
+        return withEdits(
+          text,
+          replacesLines.map((line, at) => ({ line, text: at > 0 ? "" : notation.join("\n") })),
+        );
+      },
     };
   };
   return { subject, look, blank: render("candidate"), answer: render("answers") };
@@ -63,23 +76,15 @@ describe.each(SAMPLED_SYSTEMS)("%s", (slug) => {
     ).toEqual([]);
   });
 
-  test("kata sizes no box that has no size, and its repairs lead from one machine each to a pass", () => {
+  test("the remedies lead from one machine each to a pass", () => {
     const boxes = boxesToSize(look(answer).calculation);
-    const all = [...look(answer).calculation.sizes.keys()];
-    const unsized = look(all.reduce((text, box) => resizeBox(text, box, undefined), answer));
-    expect(unsized.findings.filter(({ check }) => check === "sizes").map(unsized.repairOf)).toEqual(
-      boxes.map(() => undefined),
-    );
     let now = look(
       boxes.reduce((text, box) => resizeBox(text, box, { shards: 1, copies: 1 }), answer),
     );
     expect(now.move?.kind).toBe("settle");
     for (let left = 4 * boxes.length; left > 0 && now.move?.kind === "settle"; left -= 1) {
       const { finding } = now.move;
-      const repair = now.repairOf(finding);
-      expect(repair?.reason, finding.rule).toMatch(/\.$/);
-      if (finding.check !== "machine") expect(repair?.arithmetic?.at(-1)?.[0]).toBe("Enough");
-      now = look(repair!.text);
+      now = look(now.fixed(finding));
       expect(now.findings.map(({ check, box }) => [check, box])).not.toContainEqual([
         finding.check,
         finding.box,
@@ -97,15 +102,15 @@ describe("on the way to Twitter", () => {
       .replace("sequenceDiagram\n```", `sequenceDiagram\n${steps}\n\`\`\``);
 
   test("one arrow can overload a box, and the rest of its request is no failure", () => {
-    const { move, findings, repairOf } = look(posting("Client->>API: post"));
+    const { move, findings } = look(posting("Client->>API: post"));
     expect(move).toMatchObject({
       kind: "draw",
       request: "post",
       steps: ["write tweets"],
     });
-    expect(findings.map((it) => [it.box, repairOf(it)?.label])).toEqual([
-      ["API", "Use 8 machines"],
-      ["API", "Add a second machine"],
+    expect(findings.map((it) => [it.box, it.check])).toEqual([
+      ["API", "peak"],
+      ["API", "machine"],
     ]);
   });
 
@@ -114,24 +119,15 @@ describe("on the way to Twitter", () => {
     const [service] = boxesToSize(shortener.look(shortener.answer).calculation).filter(
       ({ kind }) => kind === "service",
     );
-    const { findings, repairOf } = shortener.look(
+    const { findings } = shortener.look(
       resizeBox(shortener.answer, service!, { shards: 1, copies: 6 }),
     );
     const finding = findings.find(({ rule }) => rule === "overloaded-by-hot-key")!;
     expect(isAboutSize(finding)).toBe(true);
-    expect(Object.fromEntries(repairOf(finding)!.arithmetic!)["A hot key"]).toMatch(
-      /^1\d\d K requests\/s ÷ 5 K per machine = 2\d/,
-    );
-  });
-
-  test("a second replica leaves a store its shards", () => {
-    const store = [...look(answer).calculation.sizes.keys()].find(
-      ({ name }) => name === "Tweets DB",
-    )!;
-    const sized = (copies: number) => resizeBox(answer, store, { shards: 500, copies });
-    const { findings, repairOf } = look(sized(1));
-    const finding = findings.find(({ check, box }) => check === "machine" && box === store.name)!;
-    expect(repairOf(finding)?.text).toBe(sized(2));
+    const unsized = shortener.look(resizeBox(shortener.answer, service!, undefined));
+    expect(
+      Object.fromEntries(sizeArithmetic(unsized.calculation, service!.name))["A hot key"],
+    ).toMatch(/^1\d\d K requests\/s ÷ 5 K per machine = 2\d/);
   });
 
   test("a finding marks the box that it names, not the one that its arrow points at", () => {
@@ -142,18 +138,16 @@ describe("on the way to Twitter", () => {
   });
 
   test("a message that a crash can lose is repaired with a change stream", () => {
-    const { findings, repairOf } = look(
+    const { findings, fixed } = look(
       answer.replace(/Tweets DB-\)Kafka.*/, "Tweet service->>Kafka: send [ack=stored]"),
     );
     expect(findings[0]?.check).toBe("crash");
-    expect(look(repairOf(findings[0]!)!.text).toDo).toEqual([]);
+    expect(look(fixed(findings[0]!)).toDo).toEqual([]);
   });
 
   test("an early acknowledgment is put off", () => {
-    const { findings, repairOf } = look(
-      answer.replace("deliver [ack=after]", "deliver [ack=before]"),
-    );
-    expect(repairOf(findings[0]!)?.text).toBe(answer);
+    const { findings, fixed } = look(answer.replace("deliver [ack=after]", "deliver [ack=before]"));
+    expect(look(fixed(findings[0]!)).toDo).toEqual([]);
   });
 
   test("feeds that nobody writes lead to the request that should", () => {

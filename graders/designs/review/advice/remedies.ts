@@ -57,15 +57,6 @@ export function remedyFor(
     : undefined;
 }
 
-/** The hint about the largest possible saving, for a design that passes. */
-export function biggestImprovement(
-  subject: Subject,
-  calculation: Calculation,
-): Diagnostic | undefined {
-  const [best] = improvementsOf(subject, calculation);
-  return best && fromImprovement(calculation.blueprint, best);
-}
-
 /** The data in a box, largest first. */
 export function holdingsOf(blueprint: Blueprint, box: Box): Holdings {
   return [...blueprint.heldBy(box)]

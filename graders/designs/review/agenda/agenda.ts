@@ -83,8 +83,8 @@ function entriesOf(item: OpenItem): string[] {
   if (item.kind === "write" && item.findings.length === 0) return [PARTS_ENTRY];
   const ids = item.findings.map(entryOf);
   if (isAboutMeaning(item) || ids.length === 0) return [REQUESTS_ENTRY, ...ids];
-  const challenges = item.findings.flatMap(({ challenge }) => challenge ?? []);
-  return challenges.length > 0 ? challenges : ids;
+  const hasChallenge = item.findings.some(({ challenge }) => challenge !== undefined);
+  return hasChallenge ? ids.filter((id) => id !== POINTS_ENTRY && id !== OTHER_ENTRY) : ids;
 }
 
 function entryOf({ challenge, check, part, isGate }: ReportedFinding): string {

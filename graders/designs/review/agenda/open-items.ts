@@ -87,8 +87,14 @@ export function openItemsOf(
       toDo.kind === "fillIn" &&
       (toDo.part === "estimates" || toDo.says.rule.endsWith("-to-improve") || !design.isComputed);
     const item = isLater ? undefined : itemOf(toDo, blueprint, design.questions);
-    if (item === undefined || items.some(({ key }) => key === item.key)) continue;
+    if (item === undefined) continue;
     const own = toDo.kind === "settle" ? [toDo.finding] : all.filter((it) => isBehind(it, toDo));
+    const twin = items.find(({ key }) => key === item.key);
+    if (twin !== undefined) {
+      // The same question at another step may hold up another challenge.
+      items[items.indexOf(twin)] = { ...twin, findings: [...twin.findings, ...own] };
+      continue;
+    }
     const [failure] = failuresOf(definition, blueprint, own.flatMap(underAssumption));
     items.push({ ...item, findings: own, failure, ask: askOnBoard(blueprint, toDo.says) });
   }

@@ -42,11 +42,14 @@ export function techniqueUsed(
   line?: number,
 ): TechniqueUsed | undefined {
   const { requests, covers, techniques } = challenge;
-  const deciding = covers.flatMap(({ findings }) => findings.map((it) => ATTRIBUTE_OF_TOPIC[it]));
+
   for (const { request = "", hops } of routes)
     for (const hop of hops) {
       if (line === undefined ? !requests.includes(request) : hop.line !== line) continue;
-      for (const [attribute, value] of Object.entries(hop.attributes)) {
+      const deciding = covers
+        .filter(({ data }) => line !== undefined || (data?.includes(hop.name) ?? true))
+        .flatMap(({ findings }) => findings.map((it) => ATTRIBUTE_OF_TOPIC[it]));
+      for (const [attribute, value] of Object.entries(hop.stated ?? hop.attributes)) {
         const name = techniqueOf(attribute, value) ?? "";
         const alternative = deciding.includes(attribute) ? TRADE_OFFS[name] : undefined;
         const tradeOff = name === techniques[0] ? challenge.tradeOff : alternative;

@@ -7,7 +7,6 @@ import type { Instructions } from "../../sheet/document/instructions.ts";
 import type { Worksheet } from "../../sheet/document/parse-worksheet.ts";
 import type { FrontMatter } from "../../sheet/document/slots.ts";
 import type { Dialect } from "../../sheet/edit/dialect.ts";
-import type { Repair } from "../../sheet/edit/repair.ts";
 import type { Assignment } from "../../task/assignment.ts";
 import type { Condition } from "../../task/condition.ts";
 import type { Place } from "../../task/definition-text.ts";
@@ -51,8 +50,6 @@ export interface SheetFormat {
 
   /** Advice on the requests that already work, while the grade waits for the others. */
   checkWorkingRequests(blueprint: Blueprint, checks: readonly Check[]): Check[];
-  /** A change of one line that may keep a crash from losing the step in this line. */
-  repairCrash(text: string, blueprint: Blueprint, line: number | undefined): Repair | undefined;
 
   /** The parts of a task that this format does not support, each with the reason. */
   taskProblems(task: DesignTask): [Place, string][];

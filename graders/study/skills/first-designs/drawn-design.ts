@@ -1,6 +1,6 @@
 import type { ReportedFinding } from "../../../designs/review/advice/findings.ts";
 import { needsOf, undrawnSteps } from "../../../designs/review/advice/request-needs.ts";
-import { isAboutSize } from "../../../designs/review/advice/repairs.ts";
+import { isAboutSize } from "../../../designs/review/advice/is-about-size.ts";
 import type { Blueprint, Route } from "../../../designs/calculate/blueprint.ts";
 import type { DesignVerdict } from "../../../designs/review/verdict/design-verdict.ts";
 import type { SheetFormat } from "../../../designs/review/verdict/sheet-format.ts";

@@ -7,11 +7,12 @@ import { portablePairs, stepLine } from "./step-rewrites.ts";
 const MAX_JOB_STEPS = 6;
 
 /** Each step and each job of our design that the user's design lacks, with the user's boxes and data. */
-export function* borrowedSteps(failure: Failure): Generator<Rewrite> {
+export function* borrowedSteps(failure: Failure, onlyStep?: string): Generator<Rewrite> {
   const { blueprint, ours, finding } = failure;
   const isFailing = ({ request }: { request: string | undefined }): number =>
     Number(finding.check === `request.${request}`);
   for (const { request, hops } of ours.routes.toSorted((a, b) => isFailing(b) - isFailing(a))) {
+    if (onlyStep !== undefined && !isFailing({ request })) continue;
     const own = blueprint.routes.flatMap((it) => (it.request === request ? it.hops : []));
     const twinOf = (our: Hop): Hop | undefined => own.find((hop) => isAlike(hop, our));
     const missing = hops.filter((our) => our.verb !== "pass" && twinOf(our) === undefined);
@@ -28,11 +29,18 @@ export function* borrowedSteps(failure: Failure): Generator<Rewrite> {
     const breaksAt = blueprint.hops.find(({ line }) => line === finding.line);
     if (finding.rule === "scenario-not-handled" && breaksAt && !own.includes(breaksAt)) continue;
     for (const our of missing) {
+      if (onlyStep !== undefined && (stepOf(our) !== onlyStep || our.verb === "push")) continue;
       // A cache, a queue or a connection takes more than one step.
       if (["hold", "send", "deliver"].includes(our.verb)) continue;
       if (isCacheRead(our) && own.some((hop) => stepOf(hop) === stepOf(our))) continue;
+      // Without our cache, the read after a miss is the only read.
+      const skipsCache =
+        onlyStep !== undefined &&
+        missing.some((it) => it.branch === "miss" && stepOf(it) === onlyStep);
+      if (skipsCache && isCacheRead(our)) continue;
       const text = lineOf(failure, [our]);
-      const lines = our.branch === "miss" ? ["opt miss", `  ${text}`, "end"] : [text];
+      const lines =
+        our.branch === "miss" && !skipsCache ? ["opt miss", `  ${text}`, "end"] : [text];
       const next = hops
         .slice(hops.indexOf(our))
         .filter(({ name }) => name !== "")
@@ -68,8 +76,20 @@ function lineOf(failure: Failure, hops: readonly Hop[]): string {
   return `${arrow}: ${printMessage({ parts, comment: "" })}`;
 }
 
-/** The name of the user's box that is most like one of ours, by its kind and its steps. */
-function ownBox({ blueprint, ours }: Failure, our: Box): string {
+/** The name of the user's box that is most like one of ours. */
+function ownBox(failure: Failure, our: Box): string {
+  const alike = failure.blueprint.design.boxes.filter(
+    ({ capacity }) =>
+      capacity.role === our.capacity.role && capacity.isDurable === our.capacity.isDurable,
+  );
+  const [best = our] = alike.toSorted(
+    (a, b) => likeness(failure, b, our) - likeness(failure, a, our),
+  );
+  return best.name;
+}
+
+/** How much a box of the user's is like one of ours, by its kind and its steps. */
+export function likeness({ blueprint, ours }: Failure, own: Box, our: Box): number {
   const stepsAt = ({ routes }: Failure["ours"], box: Box): string[] =>
     routes.flatMap(({ request, hops }) =>
       hops
@@ -77,12 +97,6 @@ function ownBox({ blueprint, ours }: Failure, our: Box): string {
         .map((hop) => `${request} ${stepOf(hop)}`),
     );
   const wanted = stepsAt(ours, our);
-  const likeness = (box: Box): number =>
-    stepsAt(blueprint, box).filter((step) => wanted.includes(step)).length +
-    Number(box.kind === our.kind);
-  const alike = blueprint.design.boxes.filter(
-    ({ capacity }) =>
-      capacity.role === our.capacity.role && capacity.isDurable === our.capacity.isDurable,
-  );
-  return (alike.toSorted((a, b) => likeness(b) - likeness(a))[0] ?? our).name;
+  const shared = stepsAt(blueprint, own).filter((step) => wanted.includes(step));
+  return shared.length + Number(own.kind === our.kind);
 }

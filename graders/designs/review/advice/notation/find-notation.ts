@@ -1,6 +1,5 @@
 import { RULE_MESSAGES } from "../../../rules/look-up.ts";
 import type { Worksheet } from "../../../sheet/document/parse-worksheet.ts";
-import { designLines, NO_DESIGN } from "../../../sheet/document/read-design-parts.ts";
 import { diagnosticKey } from "../../../text/diagnostic.ts";
 import { calculateSheet } from "../../verdict/calculate-sheet.ts";
 import type { DesignVerdict } from "../../verdict/design-verdict.ts";
@@ -9,7 +8,7 @@ import { calculateOurs } from "../../verdict/our-design.ts";
 import type { Subject } from "../../verdict/subject.ts";
 import type { ReportedFinding } from "../findings.ts";
 import { borrowedSteps } from "./borrowed-steps.ts";
-import { type Failure, replacing, type Rewrite, rewritten } from "./rewrite.ts";
+import { type Failure, replacing, type Rewrite, rewritten, sourceOf } from "./rewrite.ts";
 import {
   attributeRewrites,
   orderRewrites,
@@ -30,16 +29,14 @@ export function notationFinder(
   verdict: DesignVerdict,
 ): (finding: ReportedFinding) => Rewrite | undefined {
   const { blueprint } = calculateSheet(subject, sheet);
-  const source = new Map(
-    designLines(sheet.design ?? NO_DESIGN).map(({ line, text }) => [line, text.trim()]),
-  );
+  const source = sourceOf(sheet);
   const verdicts = new Map<string, DesignVerdict>();
   let grades = 0;
   return (finding) => {
     const ours = calculateOurs(subject).blueprint;
     const skipsIncidents = !finding.check.startsWith("incident.");
     const limit = Math.min(grades + MAX_GRADES.failure, MAX_GRADES.sheet);
-    for (const rewrite of candidates({ subject, sheet, blueprint, ours, finding, source })) {
+    for (const rewrite of rewritesFor({ subject, sheet, blueprint, ours, finding, source })) {
       if (grades >= limit) break;
       const key = JSON.stringify([rewrite, skipsIncidents]);
       if (!verdicts.has(key)) grades += skipsIncidents ? 1 : GRADES_PER_INCIDENT;
@@ -63,7 +60,7 @@ function withNewBoxes(subject: Subject, sheet: Worksheet, left = MAX_NEW_BOXES):
 }
 
 /** The rewrites to try, smallest first. */
-function* candidates(failure: Failure): Generator<Rewrite> {
+export function* rewritesFor(failure: Failure): Generator<Rewrite> {
   const { finding, blueprint } = failure;
   const hops = suspectSteps(failure);
   const box =
@@ -89,9 +86,6 @@ function* candidates(failure: Failure): Generator<Rewrite> {
 /** Whether a failure is gone, and the checks that had run find nothing new, except to ask for a key's column. */
 function isFixed(finding: ReportedFinding, before: DesignVerdict, after: DesignVerdict): boolean {
   if (after.problems.length > 0 || (before.isComputed && !after.isComputed)) return false;
-  // A rewrite that kata must take on trust has only silenced the rule.
-  const countOnTrust = ({ notChecked }: DesignVerdict): number =>
-    notChecked.filter(({ rule }) => RULE_MESSAGES[rule]?.isOnTrust === true).length;
   if (before.isComputed && countOnTrust(after) > countOnTrust(before)) return false;
   const [old, left] = [gatesOf(before), gatesOf(after)];
   const countIn = (gates: typeof old, { check, rule }: (typeof old)[0]): number =>
@@ -110,6 +104,11 @@ function isFixed(finding: ReportedFinding, before: DesignVerdict, after: DesignV
         countIn(left, it) <= countIn(old, it),
     )
   );
+}
+
+/** A rewrite that raises this count has only silenced a rule. */
+export function countOnTrust({ notChecked }: DesignVerdict): number {
+  return notChecked.filter(({ rule }) => RULE_MESSAGES[rule]?.isOnTrust === true).length;
 }
 
 function gatesOf({ checks }: DesignVerdict): ReportedFinding[] {

@@ -27,6 +27,10 @@ export const NEW_JOB = "sequenceDiagram %% under Background jobs";
 /** A line number beyond any worksheet's end. */
 const APPENDED_LINE = 1e7;
 
+export function sourceOf({ design = NO_DESIGN }: Worksheet): Failure["source"] {
+  return new Map(designLines(design).map(({ line, text }) => [line, text.trim()]));
+}
+
 export function replacing(line: number, ...notation: string[]): Rewrite {
   return { notation, replacesLines: [line] };
 }

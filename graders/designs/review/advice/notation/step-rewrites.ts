@@ -113,6 +113,9 @@ export function* orderRewrites(failure: Failure, hop: Hop): Generator<Rewrite> {
   const previous = siblings.findLast((it) => it.line < hop.line);
   if (previous !== undefined) {
     const replacesLines = [previous.line, hop.line];
+    // One atomic command does the reading too.
+    if (hop.attributes.guard === "atomic" && stepOf(previous) === `read ${hop.name}`)
+      yield { notation: [text], replacesLines };
     if (previous.to === hop.to && previous.verb === "write" && hop.verb === "write")
       yield {
         notation: [`${stepLine(failure, previous)} + ${printMessage(messageIn(text))}`],

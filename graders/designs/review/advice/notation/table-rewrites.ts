@@ -21,6 +21,8 @@ export function* boxRewrites(failure: Failure, box: Box): Generator<Rewrite> {
       tableRow(cells.map((cell, at) => String(changes[row.columns[at] ?? ""] ?? cell))),
     );
   const resized = (changes: Record<string, string>): Rewrite => {
+    // A size that the user has left to kata stays open.
+    if (box.copies === undefined && Object.keys(changes).length > 0) return rowWith(changes);
     const unsized = rewritten(sheet, rowWith({ ...NO_SIZE, ...changes }));
     const { sizes } = calculateSheet(subject, unsized);
     const sized = [...sizes].find(([{ name }]) => name === box.name);

@@ -1,0 +1,95 @@
+import type { Blueprint } from "../../../calculate/blueprint.ts";
+import { coreOperations } from "../../../sheet/api/asked-operations.ts";
+import { operationText, withOperationText } from "../../../sheet/edit/edit-operation.ts";
+import { findTable, writeTable } from "../../../sheet/edit/edit-tables.ts";
+import { entityLine } from "../../../sheet/model-answer.ts";
+import { tableName } from "../../../sheet/tables/match-entities.ts";
+import type { Entity, Operation } from "../../../task/system.ts";
+import { stringParams } from "../../../text/diagnostic.ts";
+import { findName } from "../../../text/names.ts";
+import { ownNameOf } from "../../verdict/in-own-words.ts";
+import type { Subject } from "../../verdict/subject.ts";
+import type { OpenItem } from "../open-items.ts";
+
+/** The sheet with one of our tables or operations, the likeliest first. A part that is too thin gets all that it needs. */
+export function* borrowedParts(
+  subject: Subject,
+  blueprint: Blueprint,
+  text: string,
+  item: OpenItem,
+): Generator<string> {
+  const { system, edition } = subject;
+  const [finding] = item.findings;
+  const part = item.kind === "write" ? item.part : finding?.part;
+  const route = blueprint.routes.find(({ hops }) => hops.some(({ line }) => line === item.line));
+  const atLine = blueprint.hops.filter(({ line }) => line === item.line);
+  // A scenario can need a column in any table.
+  const isScenario = finding?.check.startsWith("question.") === true;
+  const data = (isScenario ? blueprint.hops : atLine).map(({ name }) => name);
+  const named = [
+    finding?.lacksFieldOf,
+    route?.task?.operation,
+    ...item.findings.flatMap(stringParams),
+    ...data,
+  ];
+  const { entities, placements } = blueprint.design.keys.model;
+  const withOperation = (sheet: string, { id, http }: Operation): string => {
+    const lines = operationText(system, sheet, edition, id);
+    return lines ? withOperationText(system, sheet, edition, { ...lines, own: http }) : sheet;
+  };
+  const tables = entities.map((entity) => ({
+    names: [entity.id, dataOf(blueprint, entity), placements.get(entity.id)?.[0]?.table.name],
+    isRequired: entity.required && part === "dataModel",
+    write: (sheet: string) => withTable(blueprint, sheet, entity),
+  }));
+  const operations = coreOperations(system, edition).map((operation) => ({
+    names: [operation.id, operation.label],
+    isRequired:
+      part === "api" &&
+      (operation.required ||
+        blueprint.design.keys.operations.has(operation.id) ||
+        blueprint.routes.some((it) => it.task?.operation === operation.id && it.hops.length > 0)),
+    write: (sheet: string) => withOperation(sheet, operation),
+  }));
+  const lines = [...tables, ...operations];
+  const required = lines.filter(({ isRequired }) => isRequired);
+  const likely = lines.filter(({ names }) => names.some((it) => it && named.includes(it)));
+  if (finding) for (const { write } of new Set([...likely, ...required])) yield write(text);
+  for (const group of [likely, required])
+    yield group.reduce((sheet, { write }) => write(sheet), text);
+}
+
+/** Gives the user's table the keys and columns of ours. Its names and its other columns stay. */
+function withTable(blueprint: Blueprint, text: string, entity: Entity): string {
+  const placed = blueprint.design.keys.model.placements
+    .get(entity.id)
+    ?.find((it) => !it.isEmbedded);
+  const name =
+    placed?.table.name ?? ownNameOf(blueprint, dataOf(blueprint, entity)) ?? tableName(entity);
+  const table = findTable(text, name);
+  const written = table?.columns.map((it) => it.name) ?? [];
+  const own = (column: string): string =>
+    findName(written, column) ?? placed?.roles.get(column)?.name ?? column;
+  const columns = entity.columns.map((it) => ({ ...it, name: own(it.name) }));
+  const others = (table?.columns ?? []).filter((it) =>
+    columns.every((our) => our.name !== it.name),
+  );
+  const line = entityLine({
+    ...entity,
+    columns,
+    indexes: entity.indexes?.map((it) => it.map(own)) ?? [],
+  });
+  const keys = table?.keys.filter(({ kind }) => kind === "primary" || kind === "unique") ?? [];
+  const uniques = keys.map((it) => it.columns.join());
+  const entries = [
+    line.slice(line.indexOf("(") + 1, -1),
+    ...others.map((it) => (uniques.includes(it.name) ? `${it.name} unique` : it.name)),
+  ];
+  return writeTable(text, table?.ownPlace, `${name}(${entries.join(", ")})`)?.text ?? text;
+}
+
+function dataOf({ task }: Blueprint, entity: Entity): string {
+  return (
+    Object.keys(task.data).find((id) => task.data[id]?.entity === entity.id) ?? tableName(entity)
+  );
+}

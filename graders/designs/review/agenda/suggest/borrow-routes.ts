@@ -1,0 +1,218 @@
+import type { Blueprint, Route } from "../../../calculate/blueprint.ts";
+import { type Box, type Hop, isDurableWrite, stepOf } from "../../../design/design.ts";
+import { withEdits } from "../../../design/open-question.ts";
+import { dataLine, OTHER_DATA } from "../../../design/own-names.ts";
+import { withMessage } from "../../../sheet/drawing/step-label.ts";
+import { addBox, freeName, removeBox, setBoxCell } from "../../../sheet/edit/edit-boxes.ts";
+import {
+  appendToSection,
+  fenceBody,
+  lineAt,
+  setFenceBody,
+} from "../../../sheet/edit/edit-lines.ts";
+import { diagramAt, findBox, readBoard } from "../../../sheet/edit/read-board.ts";
+import { likeness } from "../../advice/notation/borrowed-steps.ts";
+import type { Failure } from "../../advice/notation/rewrite.ts";
+import { ownNameOf } from "../../verdict/in-own-words.ts";
+import { requestOf } from "../headline-of.ts";
+
+/** By the name of each of our boxes, its name on the user's board. Steps bypass a box that has none. */
+type Names = ReadonlyMap<string, string>;
+
+const ARROW = /^(\s*)[^:]+?(--?(?:>>|\)))[^:]+/;
+
+/** The sheet with more and more of our design in the user's names: a job, a request, and related requests. */
+export function* borrowedRoutes(failure: Failure, text: string): Generator<string> {
+  const { blueprint, ours, finding } = failure;
+  const [shared, separate] = [boxNames(failure, text, true), boxNames(failure, text, false)];
+
+  const all = ours.routes.filter(({ request = "" }) => !blueprint.sketched.includes(request));
+  const { requests = [] } =
+    blueprint.task.challenges?.find(({ id }) => id === finding.challenge) ?? {};
+  const failing = all.filter(({ request }) => request === requestOf(blueprint, finding));
+  const related = all.filter((it) => failing.includes(it) || requests.includes(it.request ?? ""));
+  const jobs = all.filter(({ request }) => request === undefined);
+  const singles = [...new Set([...failing, ...jobs, ...related])].map((it) => [it]);
+  const groups = singles.map((it) => withPartners(failure, it, all));
+  for (const routes of [...singles, ...groups.toSorted((a, b) => a.length - b.length)])
+    yield withRoutes(failure, text, routes, shared);
+  for (const routes of [failing, related, [...related, ...jobs], all])
+    for (const names of [shared, separate])
+      yield withRoutes(failure, text, withPartners(failure, routes, all), names);
+}
+
+/** The sheet with the data of the failing step or store in the kind of store that our design uses. */
+export function* movedData(failure: Failure, text: string): Generator<string> {
+  const { blueprint, finding } = failure;
+  const names = boxNames(failure, text, false);
+  const atFault = blueprint.hops.filter(({ line, to }) =>
+    [line, to.line].includes(finding.line ?? 0),
+  );
+  for (const name of new Set(atFault.map((hop) => hop.name)))
+    yield withBoxes(failure, withDataMoved(failure, text, [name], names), names);
+}
+
+/** The sheet in which a store partitions each kind of data as our design does. */
+export function withOurKeys({ blueprint, ours }: Failure, text: string, store: string): string {
+  const clauses = new Set<string>();
+  for (const { name, ownName = name, to } of blueprint.hops) {
+    const { shardKey = "" } = homeOf(ours, name) ?? {};
+    if (to.name === store && name in blueprint.task.data && /^\w+$/.test(shardKey))
+      clauses.add(`${ownName} by ${shardKey}`);
+  }
+  return setBoxCell(text, store, "shard key", [...clauses].join(", "));
+}
+
+/** The store that has the original of some data. */
+function homeOf({ hops }: Blueprint, data: string): Box | undefined {
+  const writes = hops.filter((it) => it.name === data && it.verb === "write" && it.from !== it.to);
+  return (writes.find(isDurableWrite) ?? writes[0])?.to;
+}
+
+/** Adds the routes that use the same new data or connection, such as the read of a feed that a fan-out writes. */
+function withPartners({ blueprint }: Failure, routes: Route[], all: Route[]): Route[] {
+  const useOf = ({ verb, name, to }: Hop): string[] => {
+    if (verb === "push" || verb === "hold") return ["connection"];
+    return verb === "read" || verb === "write" ? [`${name} ${to.capacity.isDurable}`] : [];
+  };
+  const needed = routes.flatMap(({ hops }) => hops.flatMap(useOf));
+  return all.filter((route) => {
+    const own = blueprint.routes.flatMap((it) =>
+      it.request === route.request ? it.hops.flatMap(useOf) : [],
+    );
+    const lacking = route.hops.flatMap(useOf).filter((use) => !own.includes(use));
+    return routes.includes(route) || lacking.some((use) => needed.includes(use));
+  });
+}
+
+/** @param mayShare whether one box of the user's may do the work of several of ours */
+function boxNames(failure: Failure, text: string, mayShare: boolean): Names {
+  const { blueprint, ours } = failure;
+  const kindOf = ({ kind }: Box): string =>
+    mayShare ? kind.replace("kv", "sql").replace("gateway", "balancer") : kind;
+  const pairs = ours.design.boxes.flatMap((our) =>
+    blueprint.design.boxes
+      .filter((own) => kindOf(own) === kindOf(our))
+      .map((own) => ({
+        our,
+        own,
+        fit: own.name === our.name ? Number.MAX_VALUE : likeness(failure, own, our),
+      })),
+  );
+  const names = new Map<string, string>();
+  for (const { our, own, fit } of pairs.toSorted((a, b) => b.fit - a.fit)) {
+    const neighbors = ours.hops.flatMap(({ from, to }) =>
+      from === our ? to : to === our ? from : [],
+    );
+    const isSpecialist = ["worker", "external", "client"].includes(our.kind);
+    const rivals = mayShare && !isSpecialist ? neighbors : ours.design.boxes;
+    const isTaken = rivals.some(({ name }) => names.get(name) === own.name);
+    const isUnrelated = our.kind === "external" && fit <= 1;
+    if (!names.has(our.name) && !isTaken && !isUnrelated) names.set(our.name, own.name);
+  }
+  const onlyForwards = (box: Box): boolean =>
+    box.capacity.role === "proxy" &&
+    ours.hops.every(({ from, to, verb, attributes }) =>
+      from === box
+        ? verb === "pass" || verb === "hold"
+        : to !== box || Object.keys(attributes).length === 0,
+    );
+  for (const box of ours.design.boxes)
+    if (!names.has(box.name) && !(mayShare && onlyForwards(box)))
+      names.set(box.name, freeName(text, box.name));
+  return names;
+}
+
+function withRoutes(failure: Failure, sheet: string, routes: Route[], names: Names): string {
+  const { blueprint, subject } = failure;
+  const data = routes.flatMap(({ hops }) => hops.map(({ name }) => name));
+  let text = withDataMoved(failure, sheet, data, names);
+  const outline = ({ request, hops }: Route): string => request ?? hops.map(stepOf).join();
+  for (const route of routes) {
+    const { answer } = subject.task;
+    const diagram = diagramAt(readBoard(answer), route.hops[0]?.line ?? 0);
+    if (diagram?.fences[0] === undefined) continue;
+    const [ourFence] = diagram.fences;
+    const lines: (string | undefined)[] = fenceBody(answer, ourFence).split("\n");
+    for (const { line, from, to } of diagram.steps) {
+      const caller = diagram.steps.findLast((it) => it.line < line && it.to === from)?.from ?? "";
+      const step = withArrow(
+        lineAt(answer, line),
+        names.get(from) ?? names.get(caller),
+        names.get(to),
+      );
+      lines[line - ourFence.line] = names.has(to) ? withOwnData(blueprint, step) : undefined;
+    }
+    const body = lines.filter((it) => it !== undefined).join("\n");
+    const own = blueprint.routes.find((it) => outline(it) === outline(route));
+    const id = route.request ?? diagramAt(readBoard(sheet), own?.hops[0]?.line ?? 0)?.id;
+    const fence = readBoard(text).diagrams.find((it) => it.id === id)?.fences[0];
+    if (fence) text = setFenceBody(text, fence, body);
+    else if (diagram.isJob && !text.includes(body)) text = withJob(text, body);
+  }
+  // The user cannot say what a name of ours holds, so kata must not ask.
+  for (const { name, data: held = OTHER_DATA } of failure.ours.design.ownNames?.all ?? [])
+    if (data.includes(name) && ownNameOf(blueprint, name) === undefined)
+      text = appendToSection(text, "Boxes", [dataLine(name, held)]);
+  return withBoxes(failure, text, names);
+}
+
+export function withJob(text: string, diagram: string): string {
+  return appendToSection(text, "Background jobs", ["```mermaid", diagram, "```"]);
+}
+
+/** Points the user's steps at the store in which our design keeps their data. */
+function withDataMoved(
+  { blueprint, ours }: Failure,
+  text: string,
+  data: string[],
+  names: Names,
+): string {
+  const edits = blueprint.hops.flatMap(({ name, from, to, line }) => {
+    const home = data.includes(name) && to === homeOf(blueprint, name) && homeOf(ours, name);
+    return home
+      ? { line, text: withArrow(lineAt(text, line), from.name, names.get(home.name)) }
+      : [];
+  });
+  return withEdits(text, edits);
+}
+
+/** Adds a row for each box that only the new steps use, and removes the boxes that have lost all their steps. */
+function withBoxes({ blueprint, ours, subject }: Failure, sheet: string, names: Names): string {
+  const steps = readBoard(sheet).diagrams.flatMap((it) => it.steps);
+  let text = sheet;
+  for (const { name, kind, line } of ours.design.boxes) {
+    const own = names.get(name) ?? name;
+    if (
+      blueprint.design.boxes.some((it) => it.name === own) ||
+      !steps.some(({ ids }) => ids.includes(own))
+    )
+      continue;
+    text = addBox(text, own, kind);
+    const { row } = readBoard(subject.task.answer).table.find((it) => it.line === line) ?? {};
+    for (const column of ["shard key", "regions"] as const)
+      if (row?.[column]) text = setBoxCell(text, own, column, row[column]);
+  }
+  const used = steps.flatMap(({ from, to }) => [from, to]);
+  for (const { name } of blueprint.hops.flatMap(({ from, to }) => [from, to]))
+    if (!used.includes(name) && findBox(readBoard(text), name)) text = removeBox(text, name);
+  return text;
+}
+
+function withArrow(line: string, from = "", to = ""): string {
+  return line.replace(ARROW, (_, indent: string, arrow: string) => indent + from + arrow + to);
+}
+
+/** One of our steps with the user's names for data, and without the names of our columns. */
+function withOwnData(blueprint: Blueprint, line: string): string {
+  return withMessage(line, ({ parts, comment }) => ({
+    comment,
+    parts: parts.map(({ words, pairs }) => ({
+      words: words.replace(
+        /(?<=^(?:read|write|delete) )\w+$/,
+        (id) => ownNameOf(blueprint, id) ?? id,
+      ),
+      pairs: pairs?.filter(([name]) => name !== "column" && name !== "param"),
+    })),
+  }));
+}

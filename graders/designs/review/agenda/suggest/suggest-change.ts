@@ -1,0 +1,209 @@
+import type { Blueprint } from "../../../calculate/blueprint.ts";
+import type { Choice } from "../../../design/choice.ts";
+import { stepOf } from "../../../design/design.ts";
+import { type OpenQuestion, withEdits } from "../../../design/open-question.ts";
+import { withAttribute } from "../../../sheet/drawing/step-label.ts";
+import { TYPED } from "../../../sheet/edit/dialect.ts";
+import { addBox } from "../../../sheet/edit/edit-boxes.ts";
+import { appendToSection, editAsLf, lineAt } from "../../../sheet/edit/edit-lines.ts";
+import { readSheet } from "../../../sheet/edit/read-board.ts";
+import { columnsOf } from "../../../sheet/line/own-names.ts";
+import { earlyChecks } from "../../advice/early-checks.ts";
+import type { ReportedFinding } from "../../advice/findings.ts";
+import { borrowedSteps } from "../../advice/notation/borrowed-steps.ts";
+import { countOnTrust, rewritesFor } from "../../advice/notation/find-notation.ts";
+import { type Failure, NEW_JOB, type Rewrite, sourceOf } from "../../advice/notation/rewrite.ts";
+import { SAFE_VALUES } from "../../advice/notation/step-rewrites.ts";
+import { calculateSheet } from "../../verdict/calculate-sheet.ts";
+import type { DesignVerdict } from "../../verdict/design-verdict.ts";
+import { judgeDesign } from "../../verdict/judge-design.ts";
+import { calculateOurs } from "../../verdict/our-design.ts";
+import type { Subject } from "../../verdict/subject.ts";
+import { isAboutMeaning, type OpenItem } from "../open-items.ts";
+import { blueprintFor } from "../../verdict/blueprint-for.ts";
+import { type Idea, ideaOf } from "./idea-of.ts";
+import { borrowedParts } from "./borrow-parts.ts";
+import { borrowedRoutes, movedData, withJob, withOurKeys } from "./borrow-routes.ts";
+
+/** A change to the user's own design that settles an item. */
+export interface SuggestedChange {
+  readonly changedSheet: string;
+  /** The answer that makes the change, if the item is a question. */
+  readonly choice?: Choice;
+  /** What a larger change takes from our design. */
+  readonly borrows?: "store" | "steps";
+  readonly idea?: Idea | undefined;
+}
+
+interface Outcome extends DesignVerdict {
+  /** The design as it is written, without kata's assumptions. */
+  readonly blueprint: Blueprint;
+  readonly findings: readonly ReportedFinding[];
+}
+
+/** The limit for answers, and again for rewrites. Each try takes a whole verdict. */
+const MAX_TRIES = 10;
+/** Answers that may be untrue of the data or the boxes. They are offered only where our design gives them. */
+const CLAIMS = /^(?:key=(?:same|query)|guard=(?:owner|unique)|id=natural|shard=same|\w+=other)$/;
+
+/** Grades changes from the smallest to the largest, and returns the first that settles the item. */
+export function suggestChange(
+  subject: Subject,
+  sheet: string,
+  item: OpenItem,
+): SuggestedChange | undefined {
+  if (subject.format.dialect !== TYPED) return undefined;
+  const text = sheet.replaceAll("\r\n", "\n");
+  const before = outcomeOf(subject, text, item);
+  const tried = new Set([text]);
+  for (const change of changesFor(subject, text, item)) {
+    const { changedSheet } = change;
+    if (tried.has(changedSheet)) continue;
+    tried.add(changedSheet);
+    const after = outcomeOf(subject, changedSheet, item);
+    if (!settles(item, change, before, after)) continue;
+    const idea = ideaOf(before.blueprint, after.blueprint, item.findings[0]?.topic);
+    return { ...change, idea, changedSheet: editAsLf(sheet, () => changedSheet) };
+  }
+  return undefined;
+}
+
+function* changesFor(subject: Subject, text: string, item: OpenItem): Generator<SuggestedChange> {
+  // Only the user knows what their names mean.
+  if (item.kind !== "trace" && isAboutMeaning(item)) return;
+  const sheet = readSheet(text).worksheet;
+  const { blueprint } = calculateSheet(subject, sheet);
+  const finding = findingOf(item);
+  const by = item.kind === "choose" ? item.answerBy : undefined;
+  const ours = calculateOurs(subject).blueprint;
+  const failure = finding && { subject, sheet, blueprint, ours, finding, source: sourceOf(sheet) };
+  const isAboutKeys = item.kind === "partitionKey" || item.says.rule === "ask-partition-keys";
+  if (failure && isAboutKeys)
+    yield { changedSheet: withOurKeys(failure, text, item.place.box ?? "") };
+  if (failure && item.kind === "choose" && (by === "phrase" || by === "setting"))
+    for (const choice of usualFirst(failure, item.question).slice(0, MAX_TRIES)) {
+      const changedSheet = withEdits(text, choice.edits);
+      if (choice.answer === "guard=state")
+        yield { choice, changedSheet: withStatus(failure, changedSheet, item) };
+      yield { choice, changedSheet };
+    }
+  const isWritten = by === "reading" || item.kind === "write";
+  let rewrites: Iterable<Rewrite> = [];
+  if (failure && item.kind === "trace") rewrites = borrowedSteps(failure, item.step);
+  else if (failure && !isWritten) rewrites = rewritesFor(failure);
+  let triesLeft = MAX_TRIES;
+  for (const rewrite of rewrites) {
+    if (triesLeft-- === 0) break;
+    yield { changedSheet: withKinds(withRewrite(text, rewrite)) };
+  }
+  if (item.kind !== "trace")
+    for (const changedSheet of borrowedParts(subject, blueprint, text, item))
+      yield { changedSheet };
+  if (failure === undefined) return;
+  if (!isWritten)
+    for (const changedSheet of movedData(failure, text)) yield { changedSheet, borrows: "store" };
+  for (const changedSheet of borrowedRoutes(failure, text))
+    yield { changedSheet, borrows: "steps" };
+}
+
+/** What to find remedies for. A request can lack a step without a finding of its own. */
+function findingOf(item: OpenItem): ReportedFinding | undefined {
+  const { says, line, failure, findings } = item;
+  if (item.kind === "trace")
+    return { ...says, line, check: `request.${item.request}`, label: "", isGate: true };
+  return failure ? { ...failure.finding, challenge: findings[0]?.challenge ?? "" } : findings[0];
+}
+
+function outcomeOf(subject: Subject, text: string, item: OpenItem): Outcome {
+  const sheet = readSheet(text).worksheet;
+  const skipsIncidents = !item.findings.some(({ check }) => check.startsWith("incident."));
+  const verdict = judgeDesign(subject, sheet, { skipsIncidents });
+  const early = verdict.isComputed
+    ? []
+    : earlyChecks(subject.format, verdict, calculateSheet(subject, sheet));
+  const findings = [...verdict.checks, ...early].flatMap(({ id, label, faults }) =>
+    faults.map((it) => ({ ...it, check: id, label })),
+  );
+  return { ...verdict, findings, blueprint: blueprintFor(subject, sheet) };
+}
+
+/** A change may raise questions. Only our own steps may uncover another failure, since they lead to a sound design. */
+function settles(
+  item: OpenItem,
+  change: SuggestedChange,
+  before: Outcome,
+  after: Outcome,
+): boolean {
+  if (after.problems.length > 0) return false;
+  if (before.isComputed && (!after.isComputed || countOnTrust(after) > countOnTrust(before)))
+    return false;
+  const growth = (isCounted: (it: ReportedFinding) => boolean): number =>
+    after.findings.filter(isCounted).length - before.findings.filter(isCounted).length;
+  if (!change.borrows && growth(({ rule }) => rule === "confirm-shard-key") > 0) return false;
+  const flaws = item.findings.map(flawOf);
+  if (item.kind === "trace") {
+    const { hops = [] } = after.blueprint.route(item.request) ?? {};
+    const isDrawn = item.isBegun && hops.some((hop) => stepOf(hop) === item.step);
+    const hasGrown = hops.length !== before.blueprint.route(item.request)?.hops.length;
+    const works = !after.missedGates.includes(`request.${item.request}`);
+    if (!isDrawn && !(works && hasGrown)) return false;
+  } else if (flaws.length === 0) return true;
+  else if (growth((it) => flaws.includes(flawOf(it))) >= 0) return false;
+  const mustHold = ({ check }: ReportedFinding): boolean =>
+    (before.isComputed && !change.borrows) || check === findingOf(item)?.check;
+  return after.findings
+    .filter((it) => isFailure(it) && mustHold(it))
+    .every((left) => growth((it) => isFailure(it) && flawOf(it) === flawOf(left)) <= 0);
+}
+
+/** The same for a failure and for the question that would lead to it. */
+function flawOf({ check, rule, assumes, ifNone, asks }: ReportedFinding): string {
+  return `${check} ${assumes?.breaks.rule ?? ifNone?.rule ?? asks?.attribute ?? rule}`;
+}
+
+function isFailure({ isGate, isQuestion }: ReportedFinding): boolean {
+  return isGate && isQuestion !== true;
+}
+
+/** Sorts the answers: what our design does at the same step, then the usual remedies, then the rest. */
+function usualFirst({ blueprint, ours }: Failure, question: OpenQuestion): Choice[] {
+  const steps = blueprint.hops.filter(({ line }) => question.lines.includes(line)).map(stepOf);
+  const rank = ({ answer }: Choice): number => {
+    const [name = "", value = ""] = answer.split("=");
+    if (ours.hops.some((it) => steps.includes(stepOf(it)) && it.attributes[name] === value))
+      return 0;
+    return SAFE_VALUES[name]?.includes(value) === true ? 1 : 2;
+  };
+  const isClaim = (it: Choice): boolean => rank(it) > 0 && CLAIMS.test(it.answer);
+  return question.choices.filter((it) => !isClaim(it)).toSorted((a, b) => rank(a) - rank(b));
+}
+
+/** Names the column that a conditional write compares, if the user's table has a status or a version. */
+function withStatus({ blueprint }: Failure, text: string, { line = 0 }: OpenItem): string {
+  const write = blueprint.hops.find((it) => it.line === line && it.verb === "write");
+  const column =
+    write &&
+    columnsOf(text, write.ownName ?? write.name).find((it) => /stat(?:us|e)|version/i.test(it));
+  return column
+    ? withEdits(text, [
+        { line, text: withAttribute(lineAt(text, line), write.part, "column", column) },
+      ])
+    : text;
+}
+
+function withRewrite(text: string, { notation, replacesLines }: Rewrite): string {
+  const edits = replacesLines.map((line, at) => ({
+    line,
+    text: at > 0 ? "" : notation.join("\n"),
+  }));
+  if (edits.length > 0) return withEdits(text, edits);
+  if (notation[0] !== NEW_JOB) return appendToSection(text, "Boxes", notation);
+  return withJob(text, notation.with(0, "sequenceDiagram").join("\n"));
+}
+
+/** Gives each box that a rewrite has added its row. */
+function withKinds(text: string): string {
+  const { boxes, table } = readSheet(text).board;
+  const added = boxes.filter((box) => table.every(({ line }) => line !== box.line));
+  return added.reduce((sheet, { name, kind }) => addBox(sheet, name, kind), text);
+}
