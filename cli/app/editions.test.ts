@@ -3,9 +3,9 @@ import { mkdtempSync, readFileSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { describe, expect, test } from "vitest";
-import { NEWEST_EDITION } from "../../graders/designs/index.ts";
+import { adoptEdition, NEWEST_EDITION } from "../../graders/designs/index.ts";
 import { PACKAGE_ROOT } from "../../graders/files/package-root.ts";
-import { shortenerSheet } from "../../graders/fixtures/round-sheets.ts";
+import { SHORTENER, shortenerSheet } from "../../graders/fixtures/round-sheets.ts";
 import { compareMocks } from "../../graders/study/group/ranking/compare-mocks.ts";
 import { click, renderBoard } from "./whiteboard/fixtures/render-board.tsx";
 import { createContext } from "../context.ts";
@@ -13,7 +13,7 @@ import { run } from "../terminal/commands/design/grade-command.ts";
 
 const NEWEST = NEWEST_EDITION.number;
 const STATED = `edition: ${NEWEST}\n`;
-const begunNow = shortenerSheet();
+const begunNow = adoptEdition(shortenerSheet(), NEWEST_EDITION, SHORTENER);
 const begunEarlier = (sheet: string) => sheet.replace(STATED, "");
 /** Its IDs are too long for a short link, which the first edition does not mind. */
 const longIds = begunNow.replace("id=short-random", "id=uuid");
@@ -113,7 +113,7 @@ describe("on an older sheet", () => {
 
   test("the board shows the advice, and a click adopts the edition until it is undone", () => {
     const text = renderBoard("url-shortener", "candidate", () => begunEarlier(longIds));
-    click("Review", "Points");
+    click("Review", "Show score");
     const result = () => document.querySelector(".review-result")!.textContent;
     expect(result()).toMatch(/This design passes.*Advice from newer rules.*This ID has/s);
     click(`Adopt edition ${NEWEST}`);

@@ -1,10 +1,15 @@
 // @vitest-environment happy-dom
 import { expect, test } from "vitest";
-import { click, renderBoard } from "./fixtures/render-board.tsx";
+import { click, pageOf, renderPage } from "./fixtures/render-board.tsx";
 
 test("a question with one answer has radio buttons, even if the file ticks two answers", () => {
-  const text = renderBoard("ticket-booking", "candidate", (sheet) =>
-    sheet.replace(/- \[ \] a\.(.*\n)- \[ \] b\./, "- [x] a.$1- [x] b."),
+  const text = renderPage(
+    pageOf(
+      "ticket-booking",
+      "candidate",
+      (sheet) => sheet.replace(/- \[ \] a\.(.*\n)- \[ \] b\./, "- [x] a.$1- [x] b."),
+      3,
+    ),
   );
   click("Show the whole sheet");
   const answers = [...document.querySelectorAll<HTMLInputElement>(".ticks input")];

@@ -9,6 +9,7 @@ import type { Rule, Submission } from "../../../graders/designs/rules/rule.ts";
 import { SHORTENER, shortenerSheet } from "../../../graders/fixtures/round-sheets.ts";
 import { worksheetText } from "../../ui/worksheet/worksheet-text.ts";
 import { click, renderBoard } from "./fixtures/render-board.tsx";
+import { choose, textOf } from "./fixtures/render-review.tsx";
 
 /** A made-up rule about the API. It asks about the first operation, and fails the answer `(f0`. */
 function check({ sheet: { slots } }: Submission): Check[] {
@@ -40,17 +41,16 @@ const madeUp: Rule = {
 beforeAll(() => void rules.splice(0, Infinity, ...kept, madeUp));
 afterAll(() => void rules.splice(0, Infinity, ...realRules));
 
-const textOf = (selector: string) => document.querySelector(selector)?.textContent;
-
-test("Review asks a question about an operation, and pins the failure that follows", () => {
+test("Review asks a question about an operation, and shows the failure that follows", () => {
   renderBoard("url-shortener", "candidate", () => shortenerSheet());
   click("Review");
-  expect(textOf(".review-card h2")).toContain("Which field is the URL?");
-  expect(textOf(".review-answers")).toMatch(/^Field 0.*Field 9Let me change my API$/);
-  click("Field 0");
-  expect(textOf(".review-failure")).toContain("Which field is the URL?");
-  click("Back", "Field 7");
-  expect(textOf(".review-end")).toContain("Defend it");
+  expect(textOf(".challenge-card h4")).toContain("Which field is the URL?");
+  expect(textOf(".review-choices")).toMatch(/^Field 0.*Field 9Answer$/);
+  choose("Field 0");
+  expect(textOf(".challenge-card[data-state=failed]")).toContain("Which field is the URL?");
+  click("Undo");
+  choose("Field 7");
+  expect(textOf(".result-count")).toContain("design passes");
 });
 
 test("the terminal prints the line to write for each choice", () => {

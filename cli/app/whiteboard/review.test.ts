@@ -81,10 +81,16 @@ test("a dispute is stored, earns nothing, and can be withdrawn", () => {
 });
 
 test("correcting a reading on the end screen runs the challenges again", () => {
-  renderReview("uber", OURS.replaceAll(/(read|write) positions/g, "$1 locations"));
+  renderReview("uber", OURS.replaceAll(/(read|write) positions/g, "$1 stuff"));
   expect(textOf(".result-count")).toContain("6 of 6");
-  fill("What locations holds", "trips");
+  fill("What stuff holds", "other");
   expect(textOf(".result-count")).toContain("does not pass");
+});
+
+test("a correction that contradicts a name is refused with a reason", () => {
+  renderReview("uber", OURS.replaceAll(/(read|write) positions/g, "$1 locations"));
+  fill("What locations holds", "trips");
+  expect(textOf(".readings [role=alert]")).toContain("by its name");
 });
 
 test("an overloaded box is resized in its challenge, which says when a change did not help", () => {
@@ -133,7 +139,7 @@ test("changing a table hides and keeps the stored answers", () => {
 });
 
 test("each table of a store can get its own partition key", () => {
-  const text = renderReview("uber", setBoxCell(OURS, "Trips DB", "shard key", "nonsense"));
+  const text = renderReview("uber", setBoxCell(OURS, "Trips DB", "shard key", ""));
   click("One per table");
   fill("Key of trips", "tripID");
   fill("Key of payments", "paymentID");

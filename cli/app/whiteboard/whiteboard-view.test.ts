@@ -12,8 +12,7 @@ function boardWith(kind: string): () => string {
 }
 
 function rename(from: string, to: string): void {
-  click("Draw");
-  click(box(from));
+  if (box(from).getAttribute("aria-pressed") !== "true") click(box(from));
   click("Rename");
   fill("Name", to);
   press("Enter");
@@ -23,10 +22,9 @@ describe("a box keeps its identity", () => {
   test("it stays killed through a rename, undo and redo, and no ID is saved", () => {
     const text = renderBoard("url-shortener", "answers");
     const before = text();
-    click(box("URL store"));
+    click("Try to break it", box("URL store"));
     click("Kill this box");
     rename("URL store", "URL store 2");
-    click("Review");
     expect(box("URL store 2").textContent).toContain("down");
     click("Undo");
     expect(box("URL store").textContent).toContain("down");
@@ -39,11 +37,13 @@ describe("a box keeps its identity", () => {
 
   test("a new box does not inherit the events of the box that had its name", () => {
     renderBoard("url-shortener", "answers");
-    click(box("Redis"));
+    click("Try to break it", box("Redis"));
     click("Kill this box");
     rename("Redis", "Cache");
-    click("Delete this box and its steps", "Cache");
-    click("Review");
+    click("Delete this box and its steps");
+    press("/");
+    fill(/^Add a box/, "Cache");
+    press("Enter");
     expect(box("Cache").textContent).not.toContain("down");
     click("Undo", "Undo");
     expect(box("Cache").textContent).toContain("down");
@@ -62,16 +62,16 @@ test("a new design opens in Scope, and Draw skips the estimates that are left", 
   expect(text()).toMatch(/^skipped: estimates$[^]*\| 40\/s \|/m);
 });
 
-test("Defend asks three questions, and shows their points only after each answer", () => {
+test("Defend asks three questions, and shows a model answer only after each answer", () => {
   renderBoard("uber", "answers");
   click("Defend");
   for (let question = 1; question <= 3; question += 1) {
-    expect(document.querySelector(".defense input")).toBeNull();
-    click("I have answered");
-    expect(document.querySelector(".defense input")).not.toBeNull();
+    expect(document.querySelector(".defense b")).toBeNull();
+    click("Show a model answer");
+    expect(document.querySelector(".defense b")).not.toBeNull();
     click("Next");
   }
-  expect(document.querySelector(".tray h2")?.textContent).toBe("That was the last question");
+  expect(document.querySelector(".defense h3")?.textContent).toBe("That was the last question");
 });
 
 describe("shortcuts", () => {

@@ -1,5 +1,5 @@
 // @vitest-environment happy-dom
-import { fireEvent, screen } from "@testing-library/react";
+import { fireEvent } from "@testing-library/react";
 import type * as React from "react";
 import { expect, test, vi } from "vitest";
 import { calculate } from "../../../graders/designs/calculate/calculation.ts";
@@ -8,7 +8,7 @@ import { box, click, fill, renderBoard } from "./fixtures/render-board.tsx";
 
 vi.mock("../../../graders/designs/calculate/calculation.ts", { spy: true });
 vi.mock("../../../graders/designs/sheet/document/split-blocks.ts", { spy: true });
-// What the board defers, such as trying a repair, never comes, so only what the figures wait for is counted.
+// What the board defers, such as finding a row's table, never comes, so only what the figures wait for is counted.
 vi.mock("react", async (original) => {
   const react = await original<typeof React>();
   const useDeferredValue = (...values: unknown[]) => react.useState(() => values.at(-1))[0];
@@ -49,7 +49,7 @@ test.for([
   renderBoard("twitter", "answers", (sheet) => sheet.replace(/^version: .*/m, `$&${field}`));
   fireEvent.keyDown(box("Fan-out"), { key: "ArrowRight" });
   click(box("Fan-out"));
-  fill("Machines", "43");
-  const work = workOf(() => fireEvent.submit(screen.getByLabelText("Machines")));
+  click("Details");
+  const work = workOf(() => fill("Machines", "430"));
   expect(work).toEqual({ reads: 1, calculations: 1 });
 });

@@ -30,24 +30,16 @@ export function Anchored({ at, className, ...props }: Props): ReactElement {
     const card = ref.current;
     const canvas = card?.closest<HTMLElement>(".canvas");
     if (!card || !canvas) return;
-    const bottom =
-      canvas.querySelector<HTMLElement>(".dock, .tray")?.offsetTop ?? canvas.clientHeight;
-    const banner = canvas.closest(".stage")?.querySelector<HTMLElement>(".review-fixing");
-    const top = banner ? banner.offsetTop + banner.offsetHeight + EDGE_PX : TOP_BAR_PX;
+    const bottom = canvas.querySelector<HTMLElement>(".dock")?.offsetTop ?? canvas.clientHeight;
     const bounds = {
       x: EDGE_PX,
-      y: top,
+      y: TOP_BAR_PX,
       width: canvas.clientWidth - 2 * EDGE_PX,
-      height: bottom - top - EDGE_PX,
+      height: bottom - TOP_BAR_PX - EDGE_PX,
     };
     card.style.setProperty("--room", `${bounds.height}px`);
     const all = [...canvas.querySelectorAll<HTMLElement>(".anchored")];
-    const cards = all.slice(0, all.indexOf(card)).map(areaOf);
-    // A pin is drawn up and to the left of its offset.
-    const pins = [...canvas.querySelectorAll<HTMLElement>(".pin")]
-      .map(areaOf)
-      .map((pin) => ({ ...pin, x: pin.x - 0.6 * pin.width, y: pin.y - 0.6 * pin.height }));
-    const marks = [...cards, ...pins];
+    const marks = all.slice(0, all.indexOf(card)).map(areaOf);
     const { x, y, tip, line } = positionCard(areaOf(card), area, { bounds, boxes, marks });
     const [start, end] = line ?? [
       { x, y },

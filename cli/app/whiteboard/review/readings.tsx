@@ -1,4 +1,4 @@
-import type { ReactNode } from "react";
+import { type ReactNode, useState } from "react";
 import {
   type Diagram,
   inOwnWords,
@@ -26,6 +26,7 @@ interface Props {
 /** What a verdict rests on: how kata has matched the user's names, what it has assumed, and what the user has answered. */
 export function Readings({ diagram, listsAllNames, onEditStep, children }: Props): ReactNode {
   const { sheet, board, subject, run } = useWhiteboard();
+  const [picked, setPicked] = useState<{ name: string; data: string; text: string }>();
   if (subject === undefined) return undefined;
   const { worksheet } = readSheet(sheet.text);
   const names = ownNamesIn(subject, worksheet).filter(({ data }) => listsAllNames ?? data);
@@ -40,19 +41,30 @@ export function Readings({ diagram, listsAllNames, onEditStep, children }: Props
       .split("\n")
       .flatMap((text, at) => (isAnswerLine(text) ? { text, line: line + at } : []));
   });
+  const correct = (name: string, data: string): void => {
+    const text = setDataMeaning(sheet.text, name, data);
+    sheet.edit(() => text);
+    setPicked({ name, data, text });
+  };
+  const isRefused = (name: string, data: string | undefined): boolean =>
+    picked?.text === sheet.text &&
+    picked.name === name &&
+    data !== undefined &&
+    picked.data !== data;
   return (
     <ul className="readings">
       {names.map(({ name, data, choices }) => (
         <li key={name}>
           <span>
             <b>{name}</b> holds
+            {isRefused(name, data) && (
+              <small role="alert"> this, by its name or its columns. Change those first.</small>
+            )}
           </span>
           <select
             aria-label={`What ${name} holds`}
             value={data ?? choices.at(-1)?.data}
-            onChange={({ target }) =>
-              sheet.edit((text) => setDataMeaning(text, name, target.value))
-            }
+            onChange={({ target }) => correct(name, target.value)}
           >
             {choices.map((it) => (
               <option key={it.data} value={it.data}>
