@@ -73,6 +73,8 @@ export interface Hop {
   readonly name: string;
   /** What the author calls the data, if the task has another name for it. */
   readonly ownName?: string;
+  /** The column or field that the step names as its idempotency key. */
+  readonly keyName?: string;
   readonly isDelete?: boolean;
   /** Whether it is a `call` that names no provider. */
   readonly isBareCall?: true;

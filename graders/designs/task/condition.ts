@@ -27,6 +27,8 @@ export const StepCondition = z.strictObject({
       "awaited",
       "later",
       "always",
+      "conditional",
+      "extra",
       "timedOut",
       "batched",
       "buffered",

@@ -22,6 +22,7 @@ const SHORT_REASONS: Readonly<Record<string, string>> = {
   "challenge-waits-for-requests": "waits until your requests work",
   "challenge-waits-for-answer": "waits for another answer",
   "challenge-waits-for-peak": "waits until the peak load fits",
+  "challenge-waits-for-incident": "fails an optional incident",
 };
 
 /** A closed challenge: its title, its state, and the reason in a few words. */

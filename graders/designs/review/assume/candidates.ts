@@ -3,8 +3,10 @@ import type { Assumption } from "../../design/assumption.ts";
 import { consumerOf, type Hop, stepOf } from "../../design/design.ts";
 import type { Finding } from "../../rules/check.ts";
 import { stepTableOf } from "../../rules/tables/step-columns.ts";
+import { columnsOf, uniqueKeys } from "../../rules/tables/unique-keys.ts";
 import { STATUS } from "../../rules/writes/attribute-columns.ts";
 import { callerKeyOf, mentionsCaching } from "../../sheet/implied-attributes.ts";
+import { isRowId } from "../../sheet/tables/column-kinds.ts";
 import { purposeOf } from "../../text/field-purpose.ts";
 import { isSameName, nameWords } from "../../text/names.ts";
 
@@ -60,16 +62,30 @@ function keyInTable({ blueprint, route, hop }: SilentStep): Candidate[] {
   if (route.task?.isInternal === false && consumerOf(hop) === undefined) {
     const input = blueprint.design.keys.operations.get(route.task.operation ?? "")?.input ?? "";
     const creates = blueprint.data(hop.name).writtenBy.includes(route.request ?? "");
-    return creates && callerKeyOf(hop, table, input) !== undefined ? [read("caller")] : [];
+    if (creates && callerKeyOf(hop, table, input) !== undefined) return [read("caller")];
+    return insertsUniquePair(blueprint, hop) ? [read("row")] : [];
   }
-  const uniqueKeys = table.keys.filter(({ kind }) => kind === "primary" || kind === "unique");
+  const keys = table.keys.filter(({ kind }) => kind === "primary" || kind === "unique");
   for (const earlier of route.hops.slice(0, route.hops.indexOf(hop))) {
     const source = earlier.verb === "write" ? stepTableOf(blueprint, earlier)?.table : undefined;
     const id = source?.keys.find(({ kind }) => kind === "primary")?.columns.join() ?? "id";
     if (source === table || isSameName(id, "id")) continue;
-    if (uniqueKeys.some(({ columns }) => isSameName(columns.join(), id))) return [read("row")];
+    if (keys.some(({ columns }) => isSameName(columns.join(), id))) return [read("row")];
   }
   return [];
+}
+
+/** Whether a write inserts a row that is unique by the IDs of other rows, as a review is by its user and its business. */
+function insertsUniquePair(blueprint: Blueprint, { name, attributes }: Hop): boolean {
+  const [main] =
+    blueprint.design.keys.model.placements.get(blueprint.data(name).entity ?? "") ?? [];
+  const { identity = [] } = main?.entity ?? {};
+  if (main === undefined || (attributes.mode ?? "insert") !== "insert") return false;
+  const pair = identity
+    .filter((it) => it.endsWith("ID") && !isRowId(main.entity, main.table, { name: it }))
+    .map((it) => main.roles.get(it));
+  const keys = uniqueKeys(main.table).map((key) => columnsOf(main.table, key));
+  return keys.some((key) => key.length === 2 && key.every((it) => pair.includes(it)));
 }
 
 /** How the drawing finds a recipient's machine: by pub/sub, or by a lookup of what that machine has recorded. */

@@ -16,6 +16,13 @@ export const CHALLENGES = {
   "challenge-waits-for-peak": (): Message => ({
     what: "kata runs this once every box carries the ordinary peak.",
   }),
+  "challenge-waits-for-incident": (p: { title: string }): Message => ({
+    what: `This counts once your design gets through the optional incident “${p.title}”.`,
+  }),
+  "separate-queues-not-checked": (): Message => ({
+    what: "Whether urgent messages have their own queue. Your policy says so, but your steps share a queue.",
+    hint: "Draw a second queue, or end the step with `on a separate queue`.",
+  }),
   "challenge-not-passed": (p: { titles: readonly string[] }): Message => ({
     what: `These points belong to ${quoted(p.titles)}, which did not pass.`,
   }),

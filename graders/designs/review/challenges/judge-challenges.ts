@@ -1,11 +1,15 @@
+import type { Blueprint } from "../../calculate/blueprint.ts";
 import type { Calculation } from "../../calculate/calculation.ts";
 import { isLeftOut } from "../../incidents/incident.ts";
 import type { Check, DraftFinding } from "../../rules/check.ts";
-import { comparisonOf, RULE_MESSAGES } from "../../rules/look-up.ts";
+import { comparisonOf, familyOf, RULE_MESSAGES } from "../../rules/look-up.ts";
 import type { ComparisonTraits } from "../../rules/rule.ts";
+import { shareQueue } from "../../rules/steps/shapes.ts";
 import type { ChallengeNotes } from "../../sheet/challenge-notes.ts";
 import type { Challenge } from "../../task/challenge.ts";
 import { challengesOf } from "../../task/default-challenges.ts";
+import { isInForce } from "../../task/editions/editions.ts";
+import { CHALLENGES_DECIDE } from "../../task/editions/task-in-edition.ts";
 import { type Diagnostic, diagnosticOf } from "../../text/diagnostic.ts";
 import { assignFinding } from "./assign-finding.ts";
 import { coversCheck, MAX_ON_YOUR_WORD, type Overruled } from "./challenge-checks.ts";
@@ -57,7 +61,21 @@ function outcomeOf(challenge: Challenge, evidence: Evidence, doubts: Diagnostic[
   if (findings.length > 0) return { state: "needs-answer", reasons: [] };
   const obstacle = whyNotRun(challenge, evidence);
   if (obstacle !== undefined) return { state: "not-checked", reasons: [obstacle] };
-  return { state: doubts.length > 0 ? "on-your-word" : "passed", reasons: doubts };
+  if (doubts.length > 0) return { state: "on-your-word", reasons: doubts };
+  const reasons = missedIncidents(challenge, evidence);
+  return { state: reasons.length > 0 ? "not-checked" : "passed", reasons };
+}
+
+/** A challenge's optional incidents that the design fails. Like a left-out request, they cost the challenge but not the pass. */
+function missedIncidents(challenge: Challenge, { calculation, checks }: Evidence): Diagnostic[] {
+  if (!isInForce(CHALLENGES_DECIDE, calculation.blueprint.edition)) return [];
+  const missed: Diagnostic[] = [];
+  for (const { id, label, faults } of checks.filter((it) => familyOf(it.id) === "incident")) {
+    const miss = faults.find(({ isQuestion }) => isQuestion !== true);
+    if (miss && assignFinding(calculation, id, miss)?.challenge.id === challenge.id)
+      missed.push({ rule: "challenge-waits-for-incident", params: { title: label } });
+  }
+  return missed;
 }
 
 /** Why kata has not run all of a challenge, if it has not. */
@@ -87,7 +105,8 @@ function whyNotRun(challenge: Challenge, evidence: Evidence): Diagnostic | undef
 function waitsForAnswer(challenge: Challenge, checks: readonly Check[]): boolean {
   const needsSizes = coversAny(challenge, checks, "dependsOnSizes");
   for (const { id, faults } of checks)
-    for (const { isGate, isQuestion, topic } of faults) {
+    for (const { rule, isGate, isQuestion, topic } of faults) {
+      if (rule === "confirm-shard-key" && !needsSizes) continue;
       const isAboutNames = isQuestion === true && (topic === undefined || topic === "steps");
       if (isGate && (isAboutNames || (needsSizes && id === "sizes"))) return true;
     }
@@ -121,5 +140,17 @@ function doubtsByChallenge({ calculation, checks, beliefs }: Evidence): Map<stri
     if (untested === "unclear")
       add(id, { rule: "scenario-not-checked", params: { question: label } });
   }
+  const { blueprint } = calculation;
+  for (const [id, { isVital, maxDelay }] of Object.entries(blueprint.task.incidents ?? {}))
+    if (isVital && maxDelay !== undefined && separatesQueuesByPolicy(blueprint))
+      add(`incident.${id}`, { rule: "separate-queues-not-checked", topic: "failover" });
   return doubts;
+}
+
+/** Whether two requests are drawn through one queue, and only the policy says that they wait apart. */
+function separatesQueuesByPolicy({ design, routes, hops, edition }: Blueprint): boolean {
+  if (!isInForce(CHALLENGES_DECIDE, edition) || design.policy?.values["queues"] !== "separate")
+    return false;
+  if (hops.some(({ attributes }) => attributes.queues === "separate")) return false;
+  return routes.some((a) => routes.some((b) => a !== b && shareQueue([a.hops, b.hops])));
 }

@@ -9,6 +9,7 @@ import type { Check } from "../check.ts";
 import { defineMessage, type Rule } from "../rule.ts";
 import { ELSEWHERE } from "../tables/picked-fields.ts";
 import { isUniqueOnTrust } from "../tables/rival-keys.ts";
+import { isDescriptive } from "../tables/step-columns.ts";
 import { isGuarded } from "../steps/guards.ts";
 import { anyOf, hasAttributes, holds, type Truth } from "./conditions.ts";
 import { stepsRaising } from "./task-questions.rule.ts";
@@ -119,8 +120,17 @@ function evidenceFor(blueprint: Blueprint, condition: Condition): Support {
   if ("in" in condition && blueprint.sketched.includes(condition.in ?? "")) return "unclear";
   if (!("field" in condition)) return truth;
   if (truth !== true) return mayGuardInstead(blueprint, condition) ? "unclear" : truth;
-  const isVouched = blueprint.hops.some((it) => it.attributes[condition.field] === ELSEWHERE);
-  return isVouched || isUniqueOnTrust(blueprint, condition) ? "unclear" : true;
+  return isVouched(blueprint, condition) || isUniqueOnTrust(blueprint, condition)
+    ? "unclear"
+    : true;
+}
+
+/** Whether an answer puts a field in no visible column, or in a column that is named for something else, like `created_at`. */
+function isVouched({ hops, design }: Blueprint, { field, of }: FieldCondition): boolean {
+  const stated = design.keys.tables.get(of)?.find(({ statedRole }) => statedRole === field);
+  const name =
+    hops.find((it) => field in it.attributes)?.attributes[field] ?? stated?.written ?? "";
+  return name === ELSEWHERE || (isDescriptive({ name }) && !isDescriptive({ name: field }));
 }
 
 /** Whether a guard on the author's own data, taken by the time a row is inserted, may do the job of a unique key. */

@@ -190,7 +190,21 @@ function uncheckedInvalidations(blueprint: Blueprint): Diagnostic[] {
       unchecked.push({ rule: "clearing-not-checked", params: { box: read.to.name, data } });
     unchecked.push(...undrawnInvalidations(blueprint, copy));
   }
+  for (const { name, to } of blueprint.hops.filter((it) => expiresWithoutReload(blueprint, it)))
+    unchecked.push({ rule: "filling-not-checked", params: { data: name, box: to.name } });
   return unchecked;
+}
+
+/** Whether a server's own copy relies on a TTL to stay fresh, although no step loads that copy again. */
+function expiresWithoutReload(blueprint: Blueprint, read: Hop): boolean {
+  const { verb, name, to, attributes } = read;
+  if (acceptsVouching(blueprint.edition) || verb !== "read" || !isLocal(read)) return false;
+  if (attributes.ttl === undefined || blueprint.data(name).fresh === undefined) return false;
+  const mayLoad = (it: Hop): boolean =>
+    it.from === to
+      ? stepOf(it) !== stepOf(read) || !isLocal(it)
+      : it.to === to && it !== read.parent;
+  return !blueprint.hops.some(mayLoad);
 }
 
 /** Whether a crash can skip an invalidation, because it follows the write directly, with no queue to retry it. */

@@ -17,7 +17,7 @@ const DESCRIPTIVE =
   /(?:name|email|phone|phonenumber|title|description|rating|currency|url|(?:created|updated)(?:at|on)?)$/;
 
 /** Whether a column only describes its row, as a name or a time of creation does. */
-export function isDescriptive({ name }: WrittenColumn): boolean {
+export function isDescriptive({ name }: Pick<WrittenColumn, "name">): boolean {
   return DESCRIPTIVE.test(normalizeName(name));
 }
 

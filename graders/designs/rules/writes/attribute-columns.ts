@@ -7,10 +7,11 @@ import { columnNamed } from "../../sheet/tables/match-columns.ts";
 import { hasFact } from "../../task/products.ts";
 import { type Diagnostic, diagnosticOf } from "../../text/diagnostic.ts";
 import { purposeOf } from "../../text/field-purpose.ts";
-import { nameWords } from "../../text/names.ts";
+import { nameWords, normalizeName } from "../../text/names.ts";
 import { countsIn, distinct, type Finding, gate, since } from "../check.ts";
+import { isGuarded } from "../steps/guards.ts";
 import { isDatabase } from "../tables/keyed-reads.ts";
-import { rivalQuestion } from "../tables/rival-keys.ts";
+import { CLAIMANT, rivalQuestion } from "../tables/rival-keys.ts";
 import { isDescriptive, type StepTable, stepTableOf } from "../tables/step-columns.ts";
 import { type ColumnAttribute, needsColumn } from "./column-messages.ts";
 
@@ -32,6 +33,9 @@ const VERSION =
   /^(?:version|ver|rev|revision|etag|seq|sequence|token|fence|attempt|epoch|generation|hash|updated|modified)$/;
 /** The versions that a database keeps for every row, and that no table declares. */
 const BUILT_IN_VERSION = /^(?:xmin|ora_rowscn|_?etag|cas)$/i;
+/** The words for a claim or a running total, which the winner of a race changes. */
+const CHANGING =
+  /^(?:hold|holder|held|lease|leased|lock|locked|claimed|reserved|reservation|assigned|worker|expire|expiry|until|next|last|latest|current|highest|count|sum|balance|remaining|refunded|refilled|used|score)$/;
 const OFFSET = /^(?:offset|checkpoint|position|lsn|seq|sequence|watermark|cursor|batch)$/;
 
 /** Finds the steps whose guard, key or state has no column in their table. */
@@ -92,6 +96,7 @@ function isKeptInRow(
       : mode === "add" && once !== undefined;
     return needsOffset && !others.some(mayHoldOffset);
   }
+  if (mode === "update" && namedColumn(hop, attribute) !== undefined) return true;
   const refusesRival = ({ name }: Hop): boolean =>
     name !== "outbox" && !rivalQuestion(blueprint, blueprint.data(name).entity ?? name);
   if (attribute === "guard=unique" && others.filter(refusesRival).some(isInCommit)) return false;
@@ -133,12 +138,51 @@ function readingAt(
     if (column === undefined && columnNamed(own.table, named) !== undefined)
       return { ...missing, params: { ...missing.params, isUnfit: true } };
     if (column === undefined) return missing;
-    return fitting.includes(column) ? undefined : notChecked;
+    // A unique key stops an update only if that update sets the key.
+    const isCondition =
+      attribute === "guard=unique"
+        ? hop.attributes.mode === "update"
+        : attribute.startsWith("guard");
+    const isSubstitute =
+      attribute === "guard=unique" || compares.slice(1).some((it) => own.roles.get(it) === column);
+    if (fitting.includes(column) && !(isCondition && isSubstitute)) return undefined;
+    if (!isCondition || hasOtherGuard(route, hop)) return notChecked;
+    const changes = isChangedByRival(own, compares, column);
+    if (changes === false) return { ...missing, params: { ...missing.params, isUnfit: true } };
+    if (changes === true) return notChecked;
+    const reason = `two rival writes both leave \`${own.table.name}.${named}\` unchanged, so both succeed`;
+    const doubt = { reason, isQuestion: false, request: route.request, data: hop.name };
+    return { rule: "flaw-not-checked", params: doubt };
   }
   const [column, ...others] = fitting;
   if (column !== undefined && others.length === 0)
     return { rule: "attribute-column-assumed", params: { ...params, column: column.name } };
   return fitting.length + possible.length === 0 ? missing : notChecked;
+}
+
+/** Whether a lock, or an earlier guard on the same data, already decides the race for a write. */
+function hasOtherGuard({ hops }: Route, write: Hop): boolean {
+  const earlier = hops.slice(0, hops.indexOf(write)).filter(isGuarded);
+  return earlier.some((it) => it.attributes.guard === "lock" || it.name === write.name);
+}
+
+/** Whether the winner of a race changes a column, so that a condition on it stops the loser. Undefined if kata cannot tell. */
+function isChangedByRival(
+  { roles, unknown }: StepTable,
+  compares: readonly string[],
+  column: WrittenColumn,
+): boolean | undefined {
+  const [wanted = "status"] = compares;
+  if (hasWord(column, VERSION) || roles.get(wanted) === column) return true;
+  if (column.isPrimary) return false;
+  if (column === roles.get("status")) return wanted === "status";
+  // Beside a count, a substitute may be only its limit. Beside a status, a reference says who has the row.
+  const isCompared = compares.some((it) => roles.get(it) === column);
+  if (isCompared && (wanted === "status" || !roles.has(wanted))) return true;
+  const isHolder =
+    isId(column) && CLAIMANT.test(normalizeName(column.name)) && unknown.includes(column);
+  if (wanted === "status" && (isHolder || hasWord(column, STATUS))) return true;
+  return hasWord(column, CHANGING) || undefined;
 }
 
 /** @param compares the task's names for the columns that a condition may test, the expected column first */
@@ -172,7 +216,11 @@ function supportFor(
       };
     case "guard=state": {
       if (wanted === undefined)
-        return { fitting: statuses, possible: table.columns.filter((it) => !isDescriptive(it)) };
+        return {
+          fitting: statuses,
+          possible: table.columns.filter((it) => !isDescriptive(it)),
+          nameable: versions,
+        };
       const fitting = STATUS.test(wanted) && statuses.length > 0 ? statuses : compared;
       return { fitting, possible: unknown, nameable: fitting.length > 0 ? nameable : versions };
     }

@@ -6,7 +6,7 @@ import type { Diagnostic } from "../../text/diagnostic.ts";
 import type { Message } from "../../text/message.ts";
 import { asSentence } from "../../text/phrases.ts";
 import { type Finding, gate } from "../check.ts";
-import { holds } from "../conditions/conditions.ts";
+import { holds, matchesOf } from "../conditions/conditions.ts";
 import { hasOwnData } from "../conditions/unrecognized-steps.ts";
 import { timerSeconds, ttlSecondsOf } from "../freshness/timer-delays.ts";
 import { defineMessage, type Rule } from "../rule.ts";
@@ -102,7 +102,12 @@ function earlyExpiry(
   if (lasts === undefined || taking === undefined) return undefined;
   const params = { ...expiryOf(taking, blueprint.value(lasts.for)), reason: lasts.why };
   if (params.ttlSeconds >= params.limitSeconds) return undefined;
-  const exemptions = lasts.unless.filter((it) => holds(blueprint, it) === true);
+  const expiresToo = (hop: Hop): boolean => ttlSecondsOf(hop) < params.limitSeconds;
+  const exemptions = lasts.unless.filter((it) => {
+    const steps = "before" in it && it.how === "storing" ? matchesOf(blueprint, it) : [];
+    const allExpire = steps.length > 0 && steps.every(({ hop }) => expiresToo(hop));
+    return !allExpire && holds(blueprint, it) === true;
+  });
   // A key of a table is proof. A step only may do what is needed.
   if (exemptions.some((it) => "field" in it)) return undefined;
   const places = [endsIn, ...takenBy.map((it) => it.in)];
@@ -110,16 +115,16 @@ function earlyExpiry(
     stepOf(hop) === stepOf(taking) &&
     hop.isDelete !== true &&
     timerSeconds(hop) < params.ttlSeconds;
-  // A job that notifies somebody makes new claims.
+  // A job that notifies somebody makes new claims, and a request that pays uses its claim up.
   const others = blueprint.routes.filter(({ request, hops }) =>
     request === undefined
       ? !hops.some(({ verb }) => verb === "push" || verb === "call")
-      : !places.includes(request),
+      : !places.includes(request) && !hops.some(({ verb }) => verb === "call"),
   );
   const mayBeRenewed = others.some(({ hops }) => hops.some(renews));
   const mayBeStored = blueprint.routes
     .filter(({ request }) => takenBy.some((it) => it.in === request))
-    .some(({ hops }) => hops.some((hop) => isReadBack(blueprint, hop)));
+    .some(({ hops }) => hops.some((hop) => isReadBack(blueprint, hop) && !expiresToo(hop)));
   return { taking, params, isCertain: exemptions.length === 0 && !mayBeRenewed && !mayBeStored };
 }
 

@@ -5,7 +5,7 @@ import { defineMessage } from "../rule.ts";
 const NEEDS = {
   "guard=state": [
     "the value that its condition tests",
-    "With nothing to test, two rival writes both succeed.",
+    "Unless the first write changes that value, its rival succeeds too.",
     "status",
   ],
   "guard=version": [
@@ -61,6 +61,7 @@ export const COLUMN_MESSAGES = {
       if (p.isUnfit === true)
         return {
           what: `A step on \`${p.data}\` relies on \`${p.table}.${p.named}\`, which cannot serve as ${holds} here.`,
+          why,
           hint: `Use a column like \`${p.wanted ?? example}\`, and add it if the table has none.`,
         };
       const column = p.named === undefined ? "column" : `column \`${p.named}\``;

@@ -3,6 +3,8 @@ import { type Hop, isDurableWrite, stepOf } from "../../design/design.ts";
 import { isSameKey } from "../../design/is-same-key.ts";
 import { isInForce } from "../../task/editions/editions.ts";
 import type { Diagnostic } from "../../text/diagnostic.ts";
+import { GUARANTEE } from "../tables/missing-uniqueness.ts";
+import { isElsewhere } from "../tables/unseen-data.ts";
 import { stepTableOf } from "../tables/step-columns.ts";
 import { ownerKey } from "./ineffective-guards.ts";
 
@@ -65,3 +67,15 @@ export const overwrittenList: Doubt = (blueprint, _, write) => {
   if (main.field === undefined && !isKeyedByGroup) return;
   return `two regions change different items in one row of \`${main.table.name}\`, and the last write erases the other`;
 };
+
+/** A write whose duplicates, from a rival or from a retry, are refused only according to its author's answer. */
+export function unseenUniqueKey(topic: "race" | "retry"): Doubt {
+  return (blueprint, { task }, { name }) => {
+    const { model } = blueprint.design.keys;
+    const [main] = model.placements.get(blueprint.data(name).entity ?? "") ?? [];
+    if (main === undefined || !isElsewhere(model, main, GUARANTEE)) return;
+    const isRaced = main.entity.isIdentityEnforced === true || task?.contested.includes(name);
+    if (topic !== (isRaced ? "race" : "retry")) return;
+    return `\`${main.table.name}\` accepts a duplicate row`;
+  };
+}

@@ -5,7 +5,8 @@ import { type AtStep, questionAt } from "../ask.ts";
 import { defineMessage } from "../rule.ts";
 import { type RepeatCause } from "./caller-key.ts";
 
-export type Cause = RepeatCause | "expired-key" | "late-key" | "no-record" | "unawaited-key";
+export type Cause =
+  RepeatCause | "expired-key" | "late-key" | "no-record" | "other-key" | "unawaited-key";
 
 const CAUSES: Readonly<Record<Cause, string>> = {
   "expired-key": "The key that recognizes a duplicate has expired by then.",
@@ -13,6 +14,8 @@ const CAUSES: Readonly<Record<Cause, string>> = {
     "The idempotency key is stored only after that write. If the server crashes in between, nothing recognizes the retry.",
   "no-record":
     "The row's only key is an ID that each attempt generates again, and no earlier step stores that ID under the client's key.",
+  "other-key":
+    "The job that retries the call sends a different idempotency key than the request did.",
   "unawaited-key":
     "The server does not wait for the write of the idempotency key, so it never learns that the key is taken.",
   none: "Nothing recognizes the retry as a duplicate.",
@@ -101,7 +104,7 @@ export const RETRY_MESSAGES = {
       box: string;
       /** A clause from the task's definition. */
       consequence: string;
-      cause: RepeatCause;
+      cause: Cause;
     }): Message => ({
       what: `If ${theRequest(p.request)} is retried, it calls ${p.box} twice, and ${p.consequence}.`,
       why: CAUSES[p.cause],

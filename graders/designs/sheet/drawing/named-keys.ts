@@ -20,6 +20,7 @@ export function resolveNamedKeys(task: DesignTask, sheet: Sheet, proposals: Prop
       const resolved = keys.get(findName([...keys.keys()], name) ?? "");
       Reflect.deleteProperty(hop.attributes, "key");
       Object.assign(hop.attributes, resolved);
+      Object.assign(hop, { keyName: name });
       if (resolved !== undefined) continue;
       const names = [...keys.keys()].filter((it) => !isSameName(it, "id"));
       const values = [...names.map((it) => `by:${it.replace(/\W/g, "_")}`), "none"];

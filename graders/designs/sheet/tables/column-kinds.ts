@@ -33,10 +33,12 @@ export function isTenant({ name }: Named): boolean {
 }
 
 /** Whether a column is named as the ID of its own row: `id`, or `review_no` in `reviews`. */
-export function isRowId(entity: Entity, table: WrittenEntity, column: WrittenColumn): boolean {
+export function isRowId(entity: Entity, table: WrittenEntity, column: Named): boolean {
   const stem = nameWords(column.name).slice(0, -1).join("");
   const names = ["", table.name, tableName(entity), ...entity.synonyms].map(normalizeName);
-  return /serial|auto_?increment/i.test(column.type) || (isId(column) && names.includes(stem));
+  return (
+    /serial|auto_?increment/i.test(column.type ?? "") || (isId(column) && names.includes(stem))
+  );
 }
 
 /** Whether a column's kind rules out a role, such as a timestamp for an ID, or an ID for a timestamp. */

@@ -1,0 +1,167 @@
+import { expect, test } from "vitest";
+import { gradeEdited } from "../../fixtures/design-sheet.ts";
+
+type Edit = [string, string];
+
+const bid = (guard: string): Edit => ["[guard=state] + write bids", `[${guard}] + write bids`];
+const salt = (column: string): Edit => ["route=salted", `route=salted:${column}`];
+const hold = (ttl: string): Edit => ["state] held", `state, ttl=${ttl}] held`];
+const charge = (jobKey: string): Edit[] => [
+  ["call [key=row, timeout", "call [key=by:bookingID, timeout"],
+  ["call [key=row, timeout", "call [key=by:bookingID, timeout"],
+  ["call [key=row]", `call [key=by:${jobKey}]`],
+];
+const FAN_OUT_TO_ALL: Edit[] = [
+  ["alt [] the author is a celebrity", "par"],
+  ["else [] everybody else", "and"],
+];
+
+test.for<[title: string, slug: string, edits: Edit[], challenge: string, state: string]>([
+  [
+    "a bid that tests the price",
+    "online-auction",
+    [bid("guard=state, column=priceMinor")],
+    "twoBids",
+    "passed",
+  ],
+  [
+    "a bid that tests the status",
+    "online-auction",
+    [bid("guard=state, column=status")],
+    "twoBids",
+    "failed",
+  ],
+  [
+    "a bid that tests a time",
+    "online-auction",
+    [bid("guard=state, column=endsAt")],
+    "twoBids",
+    "on-your-word",
+  ],
+  [
+    "an update under its row's own key",
+    "online-auction",
+    [bid("mode=update, guard=unique, column=auctionID")],
+    "twoBids",
+    "failed",
+  ],
+  [
+    "a revision that can repeat",
+    "collaborative-editor",
+    [["revision pk", "revision pk, authorID pk"]],
+    "frozenServer",
+    "failed",
+  ],
+  ["a job with the request's key", "ticket-booking", charge("bookingID"), "payment", "passed"],
+  ["a job with another key", "ticket-booking", charge("idempotencyKey"), "payment", "failed"],
+  ["a salt that varies", "live-comments", [salt("userID")], "oneStream", "passed"],
+  ["the hot key as its salt", "live-comments", [salt("stream_id")], "oneStream", "failed"],
+  ["a full hold", "ticket-booking", [hold("10m")], "holdEnds", "passed"],
+  ["a short hold", "ticket-booking", [hold("5m")], "holdEnds", "failed"],
+  ["a list of celebrities' tweets", "twitter", FAN_OUT_TO_ALL, "celebrity", "passed"],
+  [
+    "only a read of follows",
+    "twitter",
+    [...FAN_OUT_TO_ALL, ["Feed service->>Feed cache: read celebrityTweets", ""]],
+    "celebrity",
+    "failed",
+  ],
+  [
+    "a link in two tables",
+    "twitter",
+    [
+      ["read follows [] the", "read followers [] the"],
+      ["read follows [] only", "read following [] only"],
+      ["write follows", "write followers + write following"],
+      [
+        "- follows(followerID pk, followeeID pk",
+        "- following(user_id pk, following_id pk)\n- followers(user_id pk, follower_id pk",
+      ],
+    ],
+    "followers",
+    "passed",
+  ],
+  [
+    "no rating",
+    "proximity-service",
+    [[" + write ratings [mode=add, guard=atomic]", ""]],
+    "twoReviews",
+    "needs-answer",
+  ],
+  [
+    "one review per user and business",
+    "proximity-service",
+    [["reviews [key=row]", "reviews [guard=unique]"]],
+    "twoReviews",
+    "passed",
+  ],
+  [
+    "a unique key that no table shows",
+    "proximity-service",
+    [
+      ["reviews [key=row]", "reviews [key=same]"],
+      ["businessID pk, userID pk", "businessID, userID"],
+      [
+        "stars, text)",
+        "stars, text, id pk)\nSomething other than reviews holds a guarantee against duplicates (uniqueness).\n",
+      ],
+    ],
+    "twoReviews",
+    "on-your-word",
+  ],
+  [
+    "an unknown partition key",
+    "proximity-service",
+    [["| businessID", "| zone_code"]],
+    "edited",
+    "passed",
+  ],
+  [
+    "a creation time as the expiry",
+    "url-shortener",
+    [
+      [
+        "expiresAt, createdAt)",
+        "createdAt)\nlinks.createdAt holds the time when the link expires (expiresAt).\n",
+      ],
+    ],
+    "deadLink",
+    "on-your-word",
+  ],
+  [
+    "queues that only the policy separates",
+    "notification-service",
+    [
+      ["## Requests", "policy: queues=separate\n\n## Requests"],
+      [">>Urgent queue", ">>Ordinary queue"],
+      ["Urgent queue-)", "Ordinary queue-)"],
+    ],
+    "loginCode",
+    "on-your-word",
+  ],
+  [
+    "a TTL on a copy that nothing loads",
+    "typeahead",
+    [
+      ["| Collector", "| Trie | service | | | | |\n| Collector"],
+      [
+        "Suggest API->>Prefix store: read suggestions",
+        "Suggest API->>Prefix store: read suggestions\nSuggest API->>Trie: lookup\nTrie->>Trie: read suggestions [ttl=1m]\n%%",
+      ],
+    ],
+    "trending",
+    "on-your-word",
+  ],
+])("%s", ([, slug, edits, challenge, state]) => {
+  const { design } = gradeEdited(slug, { edits }, { edition: 4 });
+  expect(design!.challenges.find(({ id }) => id === challenge)?.state).toBe(state);
+});
+
+test("a failed optional incident costs its challenge, but not the pass", () => {
+  const edited = { wrongDesign: "retry-storm", edits: [] };
+  const { design, reached } = gradeEdited("online-auction", edited, { edition: 4 });
+  expect(design!.challenges.filter(({ state }) => state !== "passed")).toMatchObject([
+    { id: "bidInterrupted", reasons: [{ rule: "challenge-waits-for-incident" }] },
+  ]);
+  expect(reached).toBe(true);
+});
