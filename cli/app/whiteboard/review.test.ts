@@ -154,7 +154,7 @@ test("a hint starts with a nudge, and gets concrete only on request", () => {
   expect(hints()).toContain("Walk through “Report a position”");
   expect(hints()).not.toContain("store");
   click("Tell me more", "Tell me more");
-  expect(hints()).toContain("Add this data to a store");
+  expect(hints()).toContain("Add a step in which a server writes");
 });
 
 test("Scope says what the core requests must do, with their figures", () => {

@@ -38,7 +38,7 @@ export function stepIdea({ data, requests }: DesignTask, request: string, step: 
   switch (verb) {
     case "read":
     case "write":
-      return `Add a step in which a server ${verb}s this data${kinds ? ` (${kinds})` : " in a store"}.`;
+      return `Add a step in which a server ${verb}s ${data[name]?.label ?? name}${kinds ? ` (${kinds})` : ""}.`;
     case "call":
       return "Add a provider, and a step in which one of your servers calls it.";
     case "visit":

@@ -9,6 +9,7 @@ import {
   suggestChange,
   type SuggestedChange,
 } from "../../../../graders/designs/index.ts";
+import { withChallengeNote } from "../../../../graders/worksheets/index.ts";
 import { Button } from "../../../ui/parts/button.tsx";
 import { ADDRESS } from "../../../workspace/api/addresses.ts";
 import { leftChallenges } from "../../data/left-challenges.ts";
@@ -78,7 +79,7 @@ export function ChallengeHelp({ guide, item }: Props): ReactElement {
 
 /** The user types a change to one step. kata offers to make a larger one. */
 function ChangeToMake({ item, change }: { item: OpenItem; change: SuggestedChange }): ReactNode {
-  const { sheet, subject } = useWhiteboard();
+  const { sheet, subject, run } = useWhiteboard();
   if (
     change.choice &&
     item.kind === "choose" &&
@@ -95,6 +96,17 @@ function ChangeToMake({ item, change }: { item: OpenItem; change: SuggestedChang
       </>
     );
   const requests = [...new Set(lines.map(({ request }) => request))];
+  // Our steps also solve the other open challenges of their requests.
+  const changedSheet = (): string => {
+    let text = change.changedSheet;
+    for (const { id, state, withHelp } of run?.report.design?.challenges ?? []) {
+      const guide = subject?.task.challenges?.find((it) => it.id === id);
+      const isSolved =
+        change.borrows === "steps" && guide?.requests.some((it) => requests.includes(it));
+      if (isSolved && state !== "passed" && !withHelp) text = withChallengeNote(text, `help ${id}`);
+    }
+    return text;
+  };
   const list = (
     <pre>
       {requests.map((id) => (
@@ -111,6 +123,9 @@ function ChangeToMake({ item, change }: { item: OpenItem; change: SuggestedChang
   );
   return (
     <>
+      {change.borrows === "steps" && (
+        <p>This takes whole steps from our design, and can replace yours.</p>
+      )}
       {lines.length > MAX_UNFOLDED_LINES ? (
         <details>
           <summary>Show the {lines.length} changed lines</summary>
@@ -119,9 +134,7 @@ function ChangeToMake({ item, change }: { item: OpenItem; change: SuggestedChang
       ) : (
         list
       )}
-      <Button onClick={() => sheet.edit(keepingPlaces(() => change.changedSheet))}>
-        Make this change
-      </Button>
+      <Button onClick={() => sheet.edit(keepingPlaces(changedSheet))}>Make this change</Button>
     </>
   );
 }

@@ -29,7 +29,7 @@ export function* borrowedSteps(failure: Failure, onlyStep?: string): Generator<R
     const breaksAt = blueprint.hops.find(({ line }) => line === finding.line);
     if (finding.rule === "scenario-not-handled" && breaksAt && !own.includes(breaksAt)) continue;
     for (const our of missing) {
-      if (onlyStep !== undefined && (stepOf(our) !== onlyStep || our.verb === "push")) continue;
+      if (onlyStep !== undefined && stepOf(our) !== onlyStep) continue;
       // A cache, a queue or a connection takes more than one step.
       if (["hold", "send", "deliver"].includes(our.verb)) continue;
       if (isCacheRead(our) && own.some((hop) => stepOf(hop) === stepOf(our))) continue;

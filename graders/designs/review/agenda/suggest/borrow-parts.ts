@@ -2,6 +2,7 @@ import type { Blueprint } from "../../../calculate/blueprint.ts";
 import { coreOperations } from "../../../sheet/api/asked-operations.ts";
 import { operationText, withOperationText } from "../../../sheet/edit/edit-operation.ts";
 import { findTable, writeTable } from "../../../sheet/edit/edit-tables.ts";
+import { addColumn } from "../../../sheet/line/own-names.ts";
 import { entityLine } from "../../../sheet/model-answer.ts";
 import { tableName } from "../../../sheet/tables/match-entities.ts";
 import type { Entity, Operation } from "../../../task/system.ts";
@@ -51,6 +52,8 @@ export function* borrowedParts(
         blueprint.routes.some((it) => it.task?.operation === operation.id && it.hops.length > 0)),
     write: (sheet: string) => withOperation(sheet, operation),
   }));
+  for (const { name, ownName = name } of finding?.asks?.attribute === "column" ? atLine : [])
+    if (findTable(text, ownName)) yield addColumn(text, ownName, "idempotencyKey", true);
   const lines = [...tables, ...operations];
   const required = lines.filter(({ isRequired }) => isRequired);
   const likely = lines.filter(({ names }) => names.some((it) => it && named.includes(it)));

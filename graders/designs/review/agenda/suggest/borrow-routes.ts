@@ -11,6 +11,7 @@ import {
   setFenceBody,
 } from "../../../sheet/edit/edit-lines.ts";
 import { diagramAt, findBox, readBoard } from "../../../sheet/edit/read-board.ts";
+import { isAboutRequests } from "../../advice/basics.ts";
 import { likeness } from "../../advice/notation/borrowed-steps.ts";
 import type { Failure } from "../../advice/notation/rewrite.ts";
 import { ownNameOf } from "../../verdict/in-own-words.ts";
@@ -32,7 +33,9 @@ export function* borrowedRoutes(failure: Failure, text: string): Generator<strin
   const failing = all.filter(({ request }) => request === requestOf(blueprint, finding));
   const related = all.filter((it) => failing.includes(it) || requests.includes(it.request ?? ""));
   const jobs = all.filter(({ request }) => request === undefined);
-  const singles = [...new Set([...failing, ...jobs, ...related])].map((it) => [it]);
+  // A job must not stand in for what a request itself lacks.
+  const others = isAboutRequests(finding.check) ? [...related, ...jobs] : [...jobs, ...related];
+  const singles = [...new Set([...failing, ...others])].map((it) => [it]);
   const groups = singles.map((it) => withPartners(failure, it, all));
   for (const routes of [...singles, ...groups.toSorted((a, b) => a.length - b.length)])
     yield withRoutes(failure, text, routes, shared);
@@ -105,7 +108,8 @@ function boxNames(failure: Failure, text: string, mayShare: boolean): Names {
       from === our ? to : to === our ? from : [],
     );
     const isSpecialist = ["worker", "external", "client"].includes(our.kind);
-    const rivals = mayShare && !isSpecialist ? neighbors : ours.design.boxes;
+    const isNamedForOther = ours.design.boxes.some(({ name }) => name === own.name);
+    const rivals = mayShare && !isSpecialist && !isNamedForOther ? neighbors : ours.design.boxes;
     const isTaken = rivals.some(({ name }) => names.get(name) === own.name);
     const isUnrelated = our.kind === "external" && fit <= 1;
     if (!names.has(our.name) && !isTaken && !isUnrelated) names.set(our.name, own.name);

@@ -90,6 +90,7 @@ function* changesFor(subject: Subject, text: string, item: OpenItem): Generator<
   const isWritten = by === "reading" || item.kind === "write";
   let rewrites: Iterable<Rewrite> = [];
   if (failure && item.kind === "trace") rewrites = borrowedSteps(failure, item.step);
+  else if (failure && finding?.rule === "step-missing") rewrites = borrowedSteps(failure);
   else if (failure && !isWritten) rewrites = rewritesFor(failure);
   let triesLeft = MAX_TRIES;
   for (const rewrite of rewrites) {
@@ -127,7 +128,7 @@ function outcomeOf(subject: Subject, text: string, item: OpenItem): Outcome {
   return { ...verdict, findings, blueprint: blueprintFor(subject, sheet) };
 }
 
-/** A change may raise questions. Only our own steps may uncover another failure, since they lead to a sound design. */
+/** A change may raise questions. It may uncover a failure only by completing a request, or by borrowing from our design. */
 function settles(
   item: OpenItem,
   change: SuggestedChange,
@@ -152,7 +153,9 @@ function settles(
   const mustHold = ({ check }: ReportedFinding): boolean =>
     (before.isComputed && !change.borrows) || check === findingOf(item)?.check;
   return after.findings
-    .filter((it) => isFailure(it) && mustHold(it))
+    .filter(
+      (it) => isFailure(it) && mustHold(it) && (before.isComputed || it.challenge === undefined),
+    )
     .every((left) => growth((it) => isFailure(it) && flawOf(it) === flawOf(left)) <= 0);
 }
 
