@@ -151,6 +151,6 @@ function doubtsByChallenge({ calculation, checks, beliefs }: Evidence): Map<stri
 function separatesQueuesByPolicy({ design, routes, hops, edition }: Blueprint): boolean {
   if (!isInForce(CHALLENGES_DECIDE, edition) || design.policy?.values["queues"] !== "separate")
     return false;
-  if (hops.some(({ attributes }) => attributes.queues === "separate")) return false;
+  if (hops.some(({ attributes }) => attributes["queues"] === "separate")) return false;
   return routes.some((a) => routes.some((b) => a !== b && shareQueue([a.hops, b.hops])));
 }
