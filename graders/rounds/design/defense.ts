@@ -54,7 +54,7 @@ function questionOn(
     return { ask: followUp.ask, reason, modelAnswer: followUp.answer };
   }
   if (state !== "on-your-word" && reasons[0]?.rule !== "challenge-left-out") return undefined;
-  const reason = state === "on-your-word" ? "kata took your word" : "Optional, and left out";
+  const reason = state === "on-your-word" ? "kata could not verify this" : "Optional, and left out";
   return { ask: `${title}. How do you handle that?`, reason, modelAnswer: explanation };
 }
 

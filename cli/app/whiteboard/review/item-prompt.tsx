@@ -1,4 +1,5 @@
 import type { ReactElement, ReactNode } from "react";
+import { flushSync } from "react-dom";
 import {
   type Choice,
   findBox,
@@ -11,6 +12,7 @@ import {
   withFigures,
 } from "../../../../graders/designs/index.ts";
 import { Button } from "../../../ui/parts/button.tsx";
+import { useWindowEvent } from "../../controls/use-window-event.ts";
 import { withCode } from "../findings/findings.tsx";
 import { useDispatch } from "../state/use-ui.ts";
 import { useWhiteboard } from "../state/whiteboard.ts";
@@ -29,6 +31,8 @@ interface Prompt {
   readonly text?: string | undefined;
   readonly form?: ReactNode;
   readonly action?: Action | undefined;
+  /** Whether the action opens the step editor, which typing a letter then does too. */
+  readonly isTypable?: boolean;
   readonly otherAction?: Action | undefined;
 }
 
@@ -43,7 +47,14 @@ interface Props {
 
 /** What is broken or unknown, and the control that settles it. */
 export function ItemPrompt({ item, steps, isBrief, children }: Props): ReactElement {
-  const { context, title, text, form, action, otherAction } = usePrompt(item, steps);
+  const { context, title, text, form, action, isTypable, otherAction } = usePrompt(item, steps);
+  useWindowEvent("keydown", ({ key, target, ctrlKey, metaKey, altKey }) => {
+    const isLetter = /^\w$/.test(key) && !ctrlKey && !metaKey && !altKey;
+    const isInCard =
+      target instanceof Element && target.matches(".challenge-card :is(h3, button, figure)");
+    // The editor must have the focus before the browser inserts the letter.
+    if (isTypable && action && isLetter && isInCard) flushSync(action[1]);
+  });
   const { board } = useWhiteboard();
   const used = board.diagrams.flatMap((it) => it.steps).flatMap(({ from, to }) => [from, to]);
   const unused = board.boxes.findLast(
@@ -62,7 +73,7 @@ export function ItemPrompt({ item, steps, isBrief, children }: Props): ReactElem
       {form}
       <div className="review-actions">
         {action && (
-          <Button variant="primary" onClick={action[1]}>
+          <Button variant="primary" data-typable={isTypable} onClick={action[1]}>
             {action[0]}
           </Button>
         )}
@@ -142,15 +153,17 @@ function usePrompt(item: OpenItem, { diagram, marks, edit }: StepEditing): Promp
       ];
       if (run && answerBy === "phrase")
         return {
-          context,
-          title: context ? "What does this step really do?" : title,
+          context: line ? context : "The next problem is in a step of another request.",
+          title: context && line ? "What does this step really do?" : title,
           otherAction,
+          isTypable: true,
           action: ["Say it", () => edit(line ?? item.line)],
         };
       if (run && answerBy === "newStep")
         return {
           title: failure?.headline ?? "A step is missing",
-          text: failure?.sentence ?? title,
+          text: item.ask ?? failure?.sentence ?? title,
+          isTypable: true,
           action: editStep,
           otherAction,
         };
@@ -202,7 +215,7 @@ function usePrompt(item: OpenItem, { diagram, marks, edit }: StepEditing): Promp
         return { ...words, form: <TickedQuestion id={finding.check.replace("question.", "")} /> };
       if (box && finding && (isAboutSize(finding) || finding.check === "shardKeys"))
         return { ...words, form: <SizeForm key={box.name} box={box} /> };
-      return { ...words, action: editStep };
+      return { ...words, action: editStep, isTypable: true };
     }
   }
 }

@@ -43,7 +43,7 @@ export function Misreading({ challenge, item, steps, onDone }: Props): ReactElem
       <h4>How kata reads your design</h4>
       {item?.kind === "choose" && item.answerBy === "newStep" && (
         <details open>
-          <summary>One of your steps already does this</summary>
+          <summary>Your design does this in another way</summary>
           <QuestionChoices key={item.key} question={item.question} />
         </details>
       )}

@@ -25,7 +25,11 @@ export function ResultCount(): ReactElement {
           <i key={id} data-state={state} />
         ))}
       </div>
-      <p role="status">{reached ? "Your design passes." : "Your design does not pass yet."}</p>
+      <p role="status">
+        {reached
+          ? "Your design passes. Open a challenge to see why."
+          : "Your design does not pass yet."}
+      </p>
     </header>
   );
 }

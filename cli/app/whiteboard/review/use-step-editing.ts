@@ -38,7 +38,7 @@ const ASSUMED: Readonly<Record<string, string>> = {
 export function useStepEditing({ item, guide, goodLine, editedLine }: Focus): StepEditing {
   const whiteboard = useWhiteboard();
   const { board } = whiteboard;
-  const own = item ? requestOf(whiteboard, item) : diagramAt(board, goodLine ?? 0)?.id;
+  const own = item ? requestOf(whiteboard, item, guide) : diagramAt(board, goodLine ?? 0)?.id;
   const [editing, setEditing] = useState<StepEditing["editing"]>(editedLine);
   const [picked, setPicked] = useState({ own, id: diagramAt(board, editedLine ?? 0)?.id });
   const fallback =
@@ -62,9 +62,16 @@ export function useStepEditing({ item, guide, goodLine, editedLine }: Focus): St
 }
 
 /** For an overloaded box, this is the request that loads it most. */
-function requestOf({ board, run }: Whiteboard, item: OpenItem): string | undefined {
+function requestOf(
+  { board, run }: Whiteboard,
+  item: OpenItem,
+  guide: Challenge | undefined,
+): string | undefined {
   if (item.kind === "trace") return item.request;
   const own = item.findings[0]?.lacksStep?.request ?? diagramAt(board, item.line ?? 0)?.id;
+  // A missing step belongs in one of the challenge's requests, wherever its lack shows.
+  const isStepMissing = item.kind === "choose" && item.answerBy === "newStep";
+  if (isStepMissing && guide?.requests.length === 1) return guide.requests[0];
   if (own !== undefined || item.kind !== "failure" || run?.calculation === undefined) return own;
   const box = run.calculation.blueprint.design.boxes.find(({ name }) => name === item.place.box);
   const [source] = box ? loadSources(run.calculation, box) : [];

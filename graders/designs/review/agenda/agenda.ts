@@ -38,7 +38,9 @@ export function agendaOf(
   const failures = failuresOf(definition, blueprint, findings);
   const open = openItemsOf(definition, report, blueprint, findings);
   const itemsOf = (id: string): OpenItem[] => {
-    const asked = open.filter((item) => entriesOf(item).includes(id));
+    const asked = open
+      .filter((item) => entriesOf(item).includes(id))
+      .map((item) => narrowedTo(id, item));
     const broken = distinctCauses(failures.filter(({ finding }) => entryOf(finding) === id));
     return [
       ...asked.filter(isAboutMeaning),
@@ -76,6 +78,16 @@ export function agendaOf(
 function failureItem(failure: Failure): OpenItem {
   const { key, line, place, finding } = failure;
   return { kind: "failure", key, line, place, says: finding, findings: [finding], failure };
+}
+
+/** Of the steps that one question is about, an entry shows only its own, so that they match its evidence. */
+function narrowedTo(id: string, item: OpenItem): OpenItem {
+  if (item.kind !== "choose" || item.answerBy !== "phrase") return item;
+  const own = item.findings.filter((finding) => entryOf(finding) === id);
+  const findings = own.toSorted((a, b) => (a.line ?? 0) - (b.line ?? 0));
+  const lines = [...new Set(findings.flatMap(({ line }) => line ?? []))];
+  if (lines.length === 0) return item;
+  return { ...item, findings, line: lines[0], question: { ...item.question, lines } };
 }
 
 /** One question can hold up several challenges. */
