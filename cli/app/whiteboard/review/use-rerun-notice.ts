@@ -11,9 +11,9 @@ export function useRerunNotice(items: readonly OpenItem[]): string {
   ]);
   const problems = items.flatMap((item) => {
     // One question can be about several steps, which are fixed one by one.
-    const lines = item.kind === "choose" ? item.question.lines : [item.line];
+    const lines = item.kind === "choose" ? item.question.lines : [item.line ?? 0];
     const problem = item.failure?.key ?? item.key.replace(/\d/g, "");
-    return lines.map((line = 0) => `${item.kind} ${problem} ${diagramAt(board, line)?.id}`);
+    return lines.map((line) => `${item.kind} ${problem} ${diagramAt(board, line)?.id}`);
   });
   const [last, setLast] = useState({ design, problems, notice: "" });
   const isSame = problems.join() === last.problems.join();

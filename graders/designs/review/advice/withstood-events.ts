@@ -17,7 +17,7 @@ export function withstoodEvents(
 }
 
 /** The checks that the design passed on its own merit, without any box or request falling behind. */
-export function withstoodChecks(design: DesignVerdict, calculation: Calculation): Check[] {
+function withstoodChecks(design: DesignVerdict, calculation: Calculation): Check[] {
   return design.checks
     .filter(({ id, part, untested }) => part === undefined && !untested && !NO_EVENT.test(id))
     .filter(({ faults }) => faults.length === 0)

@@ -66,7 +66,7 @@ export function unusedBoxes(blueprint: Blueprint, sheet: Worksheet): Finding[] {
 }
 
 /** Whether a box is part of the system, but no step starts or ends at it. */
-export function isUnconnected({ routes }: Blueprint, box: Box): boolean {
+function isUnconnected({ routes }: Blueprint, box: Box): boolean {
   if (capacityOf(box).role === "outside") return false;
   return !routes.some(({ hops }) => hops.some(({ from, to }) => from === box || to === box));
 }
