@@ -12,12 +12,17 @@ import {
 const NOTES: Readonly<Record<LineNote["rule"], (params: LineNote["params"]) => string>> = {
   unread: ({ name }) =>
     PLACEHOLDER.test(name)
-      ? `Fill in the ${PLACEHOLDER.exec(name)?.[1]}.`
-      : `kata cannot read “${name}” yet. Pick a suggested phrase, or try other words.`,
+      ? `Fill in the ${PLACEHOLDER.exec(name)?.[1]}. Tab goes to the next blank.`
+      : `kata cannot read “${name}” yet. Name a technique, say when the step runs (“every 10s”), or describe another step by its box or data.`,
   "no-target": () => "Which box gets this step? Start with “Caller -> Target:”.",
   "no-caller": ({ name }) => `Which box calls ${name}? Start with “Caller -> ${name}:”.`,
   impossible: ({ name }) => `“${name}” is not possible between these boxes, or at this position.`,
   comment: ({ name }) => `“${name}” is only a label. kata does not grade it.`,
+  "not-at-delivery": ({ name }) =>
+    `A delivery says when to ack. Type “${name}” on the consumer’s call or write.`,
+  "left-out": ({ name }) => `Leaves out “${name}”, which stays as a comment.`,
+  unchanged: () => "This changes nothing that kata grades.",
+  "new-step": ({ name }) => `Adds a step after “${name}”.`,
   removed: ({ name }) => `Removes “${name}”.`,
   joined: ({ name }) => `Moves the step “${name}” into this transaction.`,
   "no-operation": () => "Say what the step does: read, write, delete, send, call or reply.",
@@ -34,7 +39,9 @@ export function LineReading({
   place,
   result,
   notes,
-}: AppliedLine & { readonly place: LinePlace }): ReactElement {
+  needsPick,
+}: AppliedLine & { readonly place: LinePlace; readonly needsPick: boolean }): ReactElement {
+  if (needsPick) return <p>Pick a suggested phrase, or keep typing.</p>;
   const old = lineOf(place).parts;
   const meanings = new Set<string | undefined>();
   for (const [at, { attributes }] of (result ? lineOf(result).parts : []).entries())

@@ -1,16 +1,17 @@
 import { type KeyboardEvent, type ReactElement, useEffect, useId, useRef, useState } from "react";
 import {
-  applyLine,
   completeLine,
   lineOf,
   type LinePlace,
   PLACEHOLDER,
   printLine,
   type Step,
+  translateLine,
 } from "../../../../graders/designs/index.ts";
 import { Button } from "../../../ui/parts/button.tsx";
 import { keepingPlaces } from "../layout/keep-places.ts";
 import { useWhiteboard } from "../state/whiteboard.ts";
+import { unescaped } from "../text/edit-message.ts";
 import { LineReading } from "./line-reading.tsx";
 import { StepTools, type StepToolProps } from "./step-tools.tsx";
 
@@ -50,8 +51,13 @@ export function StepEditor({ place, onClose, onNoPhrase, tools }: Props): ReactE
   }, [id, active, typed, ui.stage]);
 
   const isChanged = typed.trim() !== "" && typed.trim() !== initial.trim();
-  const applied = isChanged ? applyLine(typed, place) : undefined;
+  const applied = isChanged ? translateLine(typed, place) : undefined;
   const options = isChanged ? completeLine(typed, place) : [];
+  const draft = applied?.draft ?? typed;
+  const blank = PLACEHOLDER.exec(draft);
+  const isAtBlank = (): boolean =>
+    draft === typed && field.current?.selectionStart === blank?.index;
+  const comment = typeof at === "number" ? "" : place.dialect.parse(at.text)?.comment;
   const type = (line: string): void => {
     setTyped(line);
     setActive(-1);
@@ -64,6 +70,7 @@ export function StepEditor({ place, onClose, onNoPhrase, tools }: Props): ReactE
   const run = (): void => {
     if (applied === undefined) return onClose();
     const { result } = applied;
+    if (blank && !isAtBlank()) return complete(draft);
     if (result === undefined) {
       field.current?.focus();
       return setActive(0);
@@ -75,6 +82,7 @@ export function StepEditor({ place, onClose, onNoPhrase, tools }: Props): ReactE
     const { key, shiftKey } = event;
     const chosen = options[active];
     if (chosen && (key === "Enter" || (key === "Tab" && !shiftKey))) complete(chosen.line);
+    else if (key === "Tab" && !shiftKey && blank && !isAtBlank()) complete(draft);
     else if (key === "Enter") run();
     else if (key === "ArrowDown" && options.length > 0) setActive((active + 1) % options.length);
     else if (key === "ArrowUp" && options.length > 0)
@@ -135,9 +143,18 @@ export function StepEditor({ place, onClose, onNoPhrase, tools }: Props): ReactE
       </div>
       <div id={`${id}-reading`} role="status">
         {applied ? (
-          <LineReading place={place} {...applied} />
+          <LineReading
+            place={place}
+            {...applied}
+            needsPick={applied.notes[0]?.rule === "unread" && options.length > 0 && !blank}
+          />
         ) : (
-          initial && <p>Type how or when this step runs, in your own words.</p>
+          initial && (
+            <p>
+              Type how or when this step runs, in your own words.
+              {comment?.includes(" ") && ` Comment: “${unescaped(comment)}”`}
+            </p>
+          )
         )}
       </div>
       <footer>

@@ -7,6 +7,7 @@ import {
   inferredSteps,
   plainArrowsOf,
   type Step,
+  takeClauses,
 } from "../../../../graders/designs/index.ts";
 import { isSameLink, type Link } from "../layout/link.ts";
 import { unescaped } from "../text/edit-message.ts";
@@ -22,7 +23,7 @@ export interface ListedStep {
   readonly isCallerGuessed: boolean;
   /** The step's operation, such as "read posts". Empty for an inferred step. */
   readonly words: string;
-  /** When it runs, and whether its caller waits. */
+  /** When and how it runs, and whether its caller waits. */
   readonly tags: readonly string[];
 }
 
@@ -47,7 +48,8 @@ export function listSteps(
   const inferred = inferredSteps(board, diagram);
   let count = 0;
   return diagram.steps.map((step, index) => {
-    const isInferred = inferred.has(step);
+    const isFromProvider = findBox(board, step.from)?.kind === "external";
+    const isInferred = inferred.has(step) && !isFromProvider;
     const message = dialect.parse(step.text);
     const said = message?.parts.map(({ words }) => words).join(" + ") ?? step.text;
     const before = diagram.steps[index - 1]?.frames ?? [];
@@ -59,7 +61,7 @@ export function listSteps(
     const role = findBox(board, step.from)?.capacity.role;
     const couldWait = role !== "broker" && role !== "store" && said !== "push";
     if (step.arrow === "open" && couldWait) tags.push("no wait");
-    if (step.text.includes("commit=together")) tags.push("same transaction");
+    for (const { pairs } of message?.parts ?? []) tags.push(...takeClauses(new Map(pairs)));
     return {
       step,
       index,
@@ -73,7 +75,11 @@ export function listSteps(
         step.from !== step.to &&
         isOpenToDoubt(step) &&
         !chosenCallers.includes(callerKey(diagram, step, step.text)),
-      words: step.isReply ? "reply" : isInferred ? "" : unescaped(said),
+      words: step.isReply
+        ? "reply"
+        : isInferred
+          ? ""
+          : unescaped(said || (isFromProvider && message?.comment) || ""),
       tags: [...new Set(tags)],
     };
   });

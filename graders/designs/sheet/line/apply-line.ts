@@ -10,6 +10,7 @@ import { changeStep, removeStep } from "../edit/edit-steps.ts";
 import { dropAbandonedArrows } from "../edit/abandoned-arrows.ts";
 import { diagramNow, readBoard, type Step } from "../edit/read-board.ts";
 import { findPhrases } from "../phrases/find-phrases.ts";
+import { PHRASES } from "../phrases/phrase-table.ts";
 import { setHeld } from "../trace/edit-calls.ts";
 import { addColumn, addParameter, storedIds } from "./own-names.ts";
 import { boxNamed, placeStep, reachCaller, targetsOf } from "./place-step.ts";
@@ -25,6 +26,10 @@ export interface LineNote {
     | "no-caller"
     | "impossible"
     | "comment"
+    | "not-at-delivery"
+    | "left-out"
+    | "unchanged"
+    | "new-step"
     | "removed"
     | "joined"
     | "no-operation"
@@ -50,6 +55,10 @@ export function applyLine(typed: string, start: LinePlace): AppliedLine {
   const line = readLine(typed, start);
   const notes: LineNote[] = [];
   const unread = line.unread.map(({ words }) => words).join(", ");
+  const isTermFor = (verb: string): boolean =>
+    findPhrases(unread, { verb, data: "" }, [], [...PHRASES, ...TIMING]).some((it) => it.hasTerm);
+  if (line.parts[0]?.verb === "deliver" && isTermFor("call") && !isTermFor("deliver"))
+    return refusal("not-at-delivery", unread);
   if (unread !== "" && !isFreeText(line, start)) return refusal("unread", unread);
   let { text } = start;
   for (const name of [line.from, line.to]) {
@@ -122,10 +131,21 @@ function differences(before: LinePlace, after: StepPlace): LineNote[] {
   for (const { verb, data: name } of now.parts)
     if (isAccess(verb) && !rows.includes(name))
       notes.push({ rule: "new-data", params: { name, owner } });
+  for (const { verb, data } of old.parts)
+    if (verb !== "" && data !== "" && now.parts.every((it) => it.data !== data))
+      notes.push({ rule: "removed", params: { name: `${verb} ${data}` } });
   const clauses = old.parts.flatMap(({ attributes }) => takeClauses(new Map(attributes)));
   for (const name of [...clauses, ...takeClauses(new Map(old.timing), TIMING)])
     if (printLine(old).includes(name) && !printLine(now).includes(name))
       notes.push({ rule: "removed", params: { name } });
+  const { at } = before;
+  if (
+    typeof at !== "number" &&
+    at.from === after.at.from &&
+    at.to === owner &&
+    printLine(old) === printLine(now)
+  )
+    notes.push({ rule: "unchanged", params: { name: "" } });
   return notes;
 }
 
@@ -197,7 +217,10 @@ function withJoinedWrites({ parts }: TypedLine, start: StepPlace, notes: LineNot
       continue;
     const { text, diagram, at } = place;
     for (const step of diagram.steps.filter(
-      (it) => it.from === at.from && it.to === at.to && it.frames.length === at.frames.length,
+      (it) =>
+        it.from === at.from &&
+        it.to === at.to &&
+        JSON.stringify(it.frames) === JSON.stringify(at.frames),
     )) {
       const [other, ...more] = lineOf({ ...place, at: step }).parts;
       if (other?.verb !== verb || other.data !== data || more.length > 0) continue;

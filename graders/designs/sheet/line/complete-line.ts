@@ -4,12 +4,12 @@ import { wordsOf } from "../../text/words.ts";
 import { isAccess } from "../drawing/typed-steps.ts";
 import { isLogic } from "../edit/box-roles.ts";
 import { readBoard } from "../edit/read-board.ts";
-import { findPhrases, NEGATION } from "../phrases/find-phrases.ts";
+import { findPhrases, NEGATION, stemsOf } from "../phrases/find-phrases.ts";
 import { type Phrase, PHRASES } from "../phrases/phrase-table.ts";
 import { applyLine } from "./apply-line.ts";
 import { columnsOf, parametersOf, storedIds } from "./own-names.ts";
 import { targetsOf } from "./place-step.ts";
-import { ARROW, readLine, tidyLine, type TypedLine } from "./read-line.ts";
+import { ARROW, readLine, tidyLine, type TypedLine, withoutReasons } from "./read-line.ts";
 import { dataAt, verbFor } from "./read-operation.ts";
 import { lineOf, type LinePart, type LinePlace, PLACEHOLDER, printLine } from "./step-line.ts";
 import { TIMING } from "./timing.ts";
@@ -20,6 +20,9 @@ interface Completion {
   readonly detail?: string | undefined;
   /** The whole line with this completion. */
   readonly line: string;
+  /** The stems of the typed words that call for this completion. */
+  readonly terms?: readonly string[];
+  readonly isAmbiguous?: boolean;
 }
 
 const MAX_COMPLETIONS = 8;
@@ -32,7 +35,7 @@ const AMOUNTS: Readonly<Record<string, readonly string[]>> = {
 
 /** The ways to go on with a line: phrases for its unknown words, and the user's own names. */
 export function completeLine(written: string, place: LinePlace): Completion[] {
-  const typed = tidyLine(written);
+  const typed = withoutReasons(tidyLine(written));
   if (typed === "") return [];
   const [, slot = ""] = PLACEHOLDER.exec(typed) ?? [];
   const amounts = AMOUNTS[slot]?.map((label) => ({
@@ -59,6 +62,14 @@ function inStandardForm(typed: string, place: LinePlace): string {
   return line.unread.length > 0 || (line.from ?? line.to ?? line.comment) !== undefined
     ? typed
     : printLine(line);
+}
+
+/** Replaces unknown words, which always end a clause. The same letters may also be inside a phrase. */
+export function replaceUnread(text: string, words: string, replacement: string): string {
+  const pieces = text.split(/(?=[,;[+])/);
+  const at = pieces.findLastIndex((it) => ` ${it.trimEnd()}`.endsWith(` ${words}`));
+  if (at < 0) return replaceLast(text, words, replacement);
+  return pieces.with(at, replaceLast(pieces[at] ?? "", words, replacement)).join("");
 }
 
 function replaceLast(text: string, old: string, replacement: string): string {
@@ -118,57 +129,76 @@ function operationsFor(typed: string, place: LinePlace): Completion[] {
     .map((label) => ({ label, line: replaceLast(typed, begun, label) }));
 }
 
-function phrasesFor(typed: string, line: TypedLine, place: LinePlace): Completion[] {
+/** The phrases for the first unknown words of a line, best first. */
+export function phrasesFor(typed: string, line: TypedLine, place: LinePlace): Completion[] {
   const [unread] = line.unread;
   if (unread === undefined) return [];
   const { words, part } = unread;
   const verb = part.verb === "reply" || (part.verb === "" && line.to) ? "call" : part.verb;
   if (verb === "") return [];
   // In SQL, the columns before WHERE are written and not compared. The "id" in "request id" is not the column `id`.
-  const condition = words.replace(/.* where /i, "").replace(/(?<!\b(?:on|by))[ _]id\b/gi, "id");
+  const condition = words
+    .replace(/.* where |\bas .*key\b/i, "")
+    .replace(/(?<!\b(?:on|by))[ _]id\b/gi, "id");
   const names = ownNames(part, place, true)
     .map(({ label }) => label)
     .filter(
       (name) => includesName(condition, name) || includesName(condition, normalizeName(name)),
     );
   if (names.length === 0) names.push(...(words.match(/\b[a-z]+(?:_|(?=[A-Z]))\w+\b(?!\()/g) ?? []));
+  if (names.length === 0 && /\b(?:still|is|are) (?:available|free|pending|open)/.test(words))
+    names.push(...columnsOf(place.text, part.data).filter((it) => /^stat(?:us|e)$/.test(it)));
   const phrases = findPhrases(words, { verb, data: "" }, names, [
     ...(words.startsWith("[") ? [] : [...PHRASES, ...TIMING]),
-    ...answersAt(place, verb),
+    ...answersAt(place, verb).filter(
+      ({ text }) => words.startsWith("[") || !text.startsWith("[runs"),
+    ),
   ]);
-  const found = phrases.map(({ clause, technique }) => ({
-    label: clause,
-    detail: technique,
-    line: replaceLast(typed, words, clause),
+  const found = phrases.map(({ clause, technique, terms, isAmbiguous }) => ({
+    ...(clause.startsWith("[")
+      ? { label: technique ?? clause }
+      : { label: clause, detail: technique, terms, isAmbiguous }),
+    line: replaceUnread(typed, words, clause),
   }));
   if (words.search(NEGATION) >= 0) return found;
-  const rest = replaceLast(typed, words, "");
+  const rest = replaceUnread(typed, words, "");
   const others = [...new Set([...dataAt(place), "outbox"])].filter(
     (data) =>
       verb === "write" &&
-      ` ${words} `.toLowerCase().includes(` ${data} `) &&
+      (` ${words} `.toLowerCase().includes(` ${data} `) ||
+        includesName(words, `with the ${data}`)) &&
+      (/outbox|transaction|txn|atomic|together/i.test(words) || words.startsWith(`and ${data}`)) &&
       line.parts.every((it) => it.data !== data),
   );
   const joins = others.map((data) => ({
     label: `+ write ${data}`,
     detail: data === "outbox" ? "transactional outbox" : "same transaction",
     line: `${rest} + write ${data}`,
+    terms: stemsOf(`${data} same transaction transactional txn`),
   }));
   // A command such as GEOSEARCH or EVICT only says which operation the step is.
   const said =
     (verb === "send" || verb === "relay") &&
-    /outbox|cdc|debezium|change (?:data|stream)/i.test(words)
+    /outbox|cdc|debezium|change (?:data|stream)|binlog|\bwal\b/i.test(words)
       ? "relay"
       : verbFor(wordsOf(words)[0] ?? "");
-  if (said === undefined || isAccess(said) !== isAccess(verb) || phrases[0]?.hasTerm)
+  if (
+    said === undefined ||
+    isAccess(said) !== isAccess(verb) ||
+    (phrases[0]?.hasTerm && said !== "relay")
+  )
     return [...joins, ...found];
-  const parts = line.parts.map((it) => (it === part ? { ...it, verb: said } : it));
+  const parts = line.parts.map((it) =>
+    it.verb === part.verb && it.data === part.data ? { ...it, verb: said } : it,
+  );
   return [
     ...joins,
     {
       label: `${said} ${part.data}`.trim(),
       detail: said === "relay" ? "from the store, by outbox or CDC" : undefined,
       line: printLine({ ...line, parts }),
+      terms:
+        said === "relay" ? stemsOf("transactional outbox CDC Debezium change data capture") : [],
     },
     ...found,
   ];

@@ -1,5 +1,7 @@
 /* A step as one line of text: printing, completing and applying it. */
 
-export { type AppliedLine, applyLine, type LineNote } from "./apply-line.ts";
+export { takeClauses } from "../drawing/print-phrase.ts";
+export { type AppliedLine, type LineNote } from "./apply-line.ts";
 export { completeLine } from "./complete-line.ts";
+export { translateLine } from "./translate-line.ts";
 export { lineOf, type LinePlace, PLACEHOLDER, printLine } from "./step-line.ts";

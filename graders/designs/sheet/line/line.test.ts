@@ -16,6 +16,7 @@ import { applyLine } from "./apply-line.ts";
 import { completeLine } from "./complete-line.ts";
 import { addColumn } from "./own-names.ts";
 import { lineOf, type LinePlace, printLine } from "./step-line.ts";
+import { translateLine } from "./translate-line.ts";
 
 const system = loadSystem(PACKAGE_ROOT, "uber");
 const subject = { system, task: system.design!, edition: editionNumbered(4) };
@@ -120,6 +121,34 @@ test.each<[string | number, string, string, string[]]>([
   expect(result?.text).toContain(written);
   expect(notes.map(({ rule }) => rule)).toEqual(rules);
 });
+
+test.each<[string | number, string, string, string[]]>([
+  ["write", "5s TTL", "write drivers [ttl=5s]\n", []],
+  ["write", "expire after 30s so no lock stays", "[ttl=30s] expire after 30s so", ["left-out"]],
+  ["write", "upsert on id", "[mode=overwrite, key=by:id]", []],
+  [
+    "write",
+    "only if still pending and not expired",
+    "drivers [guard=state, column=status]",
+    ["left-out"],
+  ],
+  ["write", "and save the trip in the same txn", "write drivers + write trips", ["joined"]],
+  ["trip", "with a UUID", "id=uuid", ["unchanged"]],
+  ["call", "safe to repeat", "call [key=query]", []],
+  ["call", "Stripe confirms via webhook", "Stripe: call\nStripe-)Worker", ["new-step", "left-out"]],
+  ["call", "then record the trip", "Stripe: call\nWorker->>DB: write trips", ["new-step"]],
+  [2, "API -> DB: scan pending trips", "read trips [state=pending]", []],
+])("at %s, %s runs as typed", (step, own, written, rules) => {
+  const place = placeAt(step);
+  const { result, notes } = translateLine(`${printLine(lineOf(place))} ${own}`, place);
+  expect(result?.text).toContain(written);
+  expect(notes.map(({ rule }) => rule)).toEqual(rules);
+});
+
+test.each(["loc", "CAS", "never CAS", "lock or SETNX", "5s TTL, no need for a lock", "be careful"])(
+  "%s does not run without a pick",
+  (own) => expect(translateLine(`write drivers ${own}`, placeAt("write")).result).toBeUndefined(),
+);
 
 test("a job's first step sets its interval", () => {
   const withJob = addJob(text);

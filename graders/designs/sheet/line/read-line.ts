@@ -28,6 +28,7 @@ export interface TypedLine extends StepLine {
 
 /** `Caller -> Target:`, with any of Mermaid's arrows. */
 export const ARROW: RegExp = /^([^:[<]*?) ?(--?>>?|--?\)|→) ?([^:]*?) ?(?:: ?|$)/;
+const NUMBERS: Readonly<Record<string, number>> = { two: 2, three: 3, four: 4, five: 5, ten: 10 };
 const LINE_PHRASES = [...PHRASES, ...TIMING];
 
 export function tidyLine(typed: string): string {
@@ -38,6 +39,22 @@ export function tidyLine(typed: string): string {
     .trim()
     .replace(/\.$/, "")
     .replace(/^loop (every \S+) (.+?)(?: end)?$/, "$2, $1");
+}
+
+/** A line without the clauses that give a reason or a rejected option, and with amounts in digits. */
+export function withoutReasons(typed: string): string {
+  return typed
+    .replace(
+      /,? \(?(?:so|because|since|otherwise|in case|which|(?:and )?retry on(?= conflict)|that way|instead of|rather than|to (?:avoid|prevent|keep|stop|protect|absorb|make|reduce|spread)) [^,;+]*/gi,
+      "",
+    )
+    .replace(/\bonce (?:an?|per) (?=second|minute|hour|day)/, "every ")
+    .replace(
+      /\b(an?|one|two|three|four|five|ten) (?=(?:second|minute|hour|day|time|attempt|retrie)s?\b)/g,
+      (_, word: string) => `${NUMBERS[word] ?? 1} `,
+    )
+    .replace(/, (?:say|about|like) (?=\d)/, " ")
+    .replace(/\b(upsert(?: \w+)??) (?:keyed )?(?:on|by) (?!conflict)/i, "$1, dedupe on ");
 }
 
 /** Reads a line. Without an operation, its phrases are added to what the step already says. */

@@ -12,13 +12,13 @@ import { TIMING } from "./timing.ts";
 
 /** Each operation, followed by other words for it. */
 const VERBS = [
-  "read select get fetch query lookup load scan search geosearch georadius zrange",
-  "write update insert upsert increment set put save store create append geoadd zadd",
-  "delete del remove evict invalidate purge",
+  "read select get fetch query lookup load scan search geosearch georadius zrange look find sweep poll",
+  "write update insert upsert increment set put save store create append geoadd zadd mark record persist add flip cache release decrement",
+  "delete del remove evict invalidate purge bust clear",
   "send publish enqueue produce emit",
   "deliver consume dequeue",
   "relay cdc debezium",
-  "call request invoke",
+  "call request invoke ask charge refund tell",
   "hold websocket sse open",
   "push notify",
   "reply respond return",
@@ -49,7 +49,9 @@ export function readOperation(
   const [first = "", ...words] = typed.split(/ |(?=,)/);
   const verb = verbFor(first);
   if (verb === undefined) return undefined;
-  const boxes = readBoard(place.text).boxes.map(({ name }) => name);
+  const boxes = readBoard(place.text)
+    .boxes.filter(({ kind }) => !isAccess(verb) || (kind !== "client" && kind !== "external"))
+    .map(({ name }) => name);
   const takeName = (names: readonly string[]): string | undefined => {
     const start = Math.max(
       0,
@@ -79,6 +81,8 @@ export function readOperation(
     old.some((it) => findPhrases(text, it, []).some((found) => found.hasTerm));
   const isOtherKind = old.every((it) => it.verb !== verb && !(isAccess(it.verb) && isAccess(verb)));
   const isExact = leadingPhrase(typed.slice(first.length), [...PHRASES, ...TIMING]) !== undefined;
+  if (verb === "hold" && isAccess(old[0]?.verb) && box === undefined && hasTerm(typed))
+    return undefined;
   if (isOtherKind && !isExact && (data ?? box) === undefined && hasTerm(typed)) return undefined;
   const isName =
     next !== "" &&
@@ -88,7 +92,8 @@ export function readOperation(
   if (data === undefined && isAccess(verb)) {
     if (!isName || (first !== verb && hasTerm(mode ? next : `${first} ${next}`))) return undefined;
     data = words.shift();
-  } else if (data === undefined && isName && words[1] === "to") data = words.shift();
+  } else if (data === undefined && verb !== "call" && isName && words[1] === "to")
+    data = words.shift();
   box ??= takeName(boxes);
 
   const attributes = new Map(mode === undefined ? [] : [["mode", mode]]);

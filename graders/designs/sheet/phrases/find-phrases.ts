@@ -14,6 +14,10 @@ export interface FoundPhrase {
   readonly technique: string | undefined;
   /** Whether the text has a whole term of the phrase, and not only the start of a term. */
   readonly hasTerm: boolean;
+  /** The stems of the typed words that are in those terms. */
+  readonly terms: readonly string[];
+  /** Whether another value of the same attribute fits the text as well. */
+  readonly isAmbiguous: boolean;
 }
 
 interface Match {
@@ -26,10 +30,13 @@ interface Match {
 
 export const NEGATION: RegExp =
   /\b(?:no|not|non|never|without|avoid|disable|dont|instead of|\w+n't)\b/gi;
+/** In "only if it is not expired", the negation is about the row and not about a technique. */
+const NEGATED_CONDITION =
+  /(?<=\b(?:if|where|check|long as) .*)\b(?:not?|\w+n't) (?:yet |already |been )*(?!yet|already|exist|present|there|in |cached|found|ttl|lock\b|retr)\w+/gi;
 const SKIPPED = new Set("a an the and as with of is it its to use using do does".split(" "));
 
 /** The stems of the words that carry meaning. Every negation becomes "no". */
-const stemsOf = memoized((text) => {
+export const stemsOf: (text: string) => string[] = memoized((text) => {
   const plain = wordsOf(
     text.replace(/(\w+)(?:-free|less)\b/gi, (all, it) => (it === "un" ? all : `no ${it}`)),
   ).join(" ");
@@ -60,17 +67,30 @@ export function findPhrases(
     .slice(dataAt + 1)
     .join(" ")
     .toLowerCase();
-  const stems = stemsOf(text);
+  // A column after "on" is no term, and neither is the state of a row.
+  const plain = text
+    .replace(NEGATED_CONDITION, "")
+    .replace(/(?<=\b(?:on|where|and) )\w+_\w+|\bexpired(?! after)/g, "column");
+  const stems = stemsOf(
+    verb === "read" ? plain : plain.replace(/(?<=\b(?:if|where|still)\b.*)pending/i, ""),
+  );
   const keywords = stems.includes("no")
     ? []
-    : stems.filter((it) => it.length > 2 && it !== stemOf(verb) && !isFiller(it, "prose"));
+    : stems.filter(
+        (it) => it.length > 2 && it !== "after" && it !== stemOf(verb) && !isFiller(it, "prose"),
+      );
   const matches: Match[] = [];
   // Phrases that only share words with the text, for when no term is in it.
   const related: Match[] = [];
   for (const phrase of phrases.filter(({ verbs }) => verbs.includes(verb))) {
     const terms = [phrase.text.replace(SLOT, ""), phrase.technique ?? [], phrase.terms].flat();
     const covered = [...new Set(terms.flatMap((term) => positionsOf(stemsOf(term), stems)))];
-    for (const clause of clausesOf(phrase, text, columns, stems[covered[0] ?? 0] ?? "")) {
+    for (const clause of clausesOf(
+      phrase,
+      text,
+      columns,
+      covered.map((at) => stems[at] ?? ""),
+    )) {
       const isBegun = [clause, ...terms].some((it) => ` ${it.toLowerCase()}`.includes(` ${begun}`));
       const shared = keywords.filter((word) =>
         terms.map(stemsOf).some((it) => it.includes(word) && !it.includes("no")),
@@ -92,13 +112,47 @@ export function findPhrases(
   if (inTerms.length > 0 && stems.some((it, at) => it === "no" && !inTerms.includes(at))) return [];
   if (matches.length === 0) matches.push(...related);
   matches.sort((a, b) => b.score - a.score);
-  const together = compatible(matches);
-  return [...(together.length > 1 ? [together] : []), ...matches.map((it) => [it])].map((group) => {
-    const clause = group.map((it) => it.clause).join(", ");
-    const technique = group.flatMap(({ phrase }) => phrase.technique ?? []).join(", ") || undefined;
-    const hasTerm = group.some(({ covered }) => covered.length > 0);
-    return { label: `${`${verb} ${data}`.trim()} ${clause}`, clause, technique, hasTerm };
-  });
+  const distinct = matches.filter((it) => !matches.some((other) => outdoes(other, it)));
+  const together = compatible(distinct);
+  return [...(together.length > 1 ? [together] : []), ...distinct.map((it) => [it])].map(
+    (group) => {
+      const clause = group.map((it) => it.clause).join(", ");
+      const technique =
+        group.flatMap(({ phrase }) => phrase.technique ?? []).join(", ") || undefined;
+      const terms = stems.filter((_, at) => group.some(({ covered }) => covered.includes(at)));
+      const isAmbiguous = group.some((it) => distinct.some((other) => rivals(other, it)));
+      return {
+        label: `${`${verb} ${data}`.trim()} ${clause}`,
+        clause,
+        technique,
+        hasTerm: terms.length > 0,
+        terms,
+        isAmbiguous,
+      };
+    },
+  );
+}
+
+/** Whether a match makes another needless: it states the same with no slot to fill, or has a whole term for the attribute. */
+function outdoes(a: Match, b: Match): boolean {
+  const [first, second] = [a.phrase.pairs[0], b.phrase.pairs[0]];
+  if (a.score < b.score || first?.[0] !== second?.[0]) return false;
+  if (b.covered.length === 0) return a.covered.length > 1;
+  // A conditional write is worth naming its column.
+  return (
+    first?.[1] === second?.[1] &&
+    first?.[1] !== "state" &&
+    !a.clause.includes("<") &&
+    b.clause.includes("<")
+  );
+}
+
+function rivals(a: Match, b: Match): boolean {
+  const [first, second] = [a.phrase.pairs[0], b.phrase.pairs[0]];
+  if (a === b || a.score !== b.score || first?.[0] !== second?.[0]) return false;
+  if (a.phrase === b.phrase) return a.phrase.text.includes("{column}");
+  // Of two phrases that both take the named column, the first is the general one.
+  return first?.[1] !== second?.[1] && Number.isInteger(a.score);
 }
 
 /** Where a text has a term's words, in order and with at most one word between two of them. Empty if it negates them. */
@@ -135,7 +189,7 @@ function clausesOf(
   phrase: Phrase,
   text: string,
   columns: readonly string[],
-  term: string,
+  terms: readonly string[],
 ): string[] {
   const [, slot] = SLOT.exec(phrase.text) ?? [];
   if (slot === undefined) return [phrase.text];
@@ -144,10 +198,13 @@ function clausesOf(
     .toLowerCase()
     .replace(/\b(?:ex|setex|expire|max-age)[ =]\d+$/, "$&s")
     .replace(/\bpx \d+$/, "$&ms")
+    .replace(/(?<=\d)-(?=[a-z])/, " ")
     .replace(/(?<=every )(?=[a-z])/, "1 ");
   const pieces = spelled.split(/ and | with /);
-  const own = pieces.find((it) => stemsOf(it).includes(term)) ?? spelled;
-  const distance = ({ index }: RegExpExecArray): number => Math.abs(index - own.indexOf(term));
+  const withTerm = pieces.filter((it) => stemsOf(it).some((stem) => terms.includes(stem)));
+  const own = withTerm.find((it) => /\d/.test(it)) ?? withTerm[0] ?? spelled;
+  const distance = ({ index }: RegExpExecArray): number =>
+    Math.abs(index - own.indexOf(terms[0] ?? ""));
   const amounts = [
     ...own.matchAll(
       slot === "duration" ? /[\d.]+ ?[a-z]+/g : /[\d.]+%?(?=x?(?: |$))(?! (?:m?s|sec|min))/g,

@@ -29,6 +29,15 @@ export function chooseRoutes(place: TracePlace, target: Box, access: Access | un
     const server = last.to;
     if (routes.every(([start]) => start !== server)) return [[server, target], ...direct];
   }
+  // A consumer without an arrow to the target is still likelier than a server from before the queue.
+  const caller = last && callerAfter(calls);
+  const isConsumer = caller && calls.some(({ from, to }) => isBroker(from) && to === caller);
+  if (
+    isConsumer &&
+    (isStore(target) || isBroker(target)) &&
+    routes.every((route) => route.length === 2 && route[0] !== caller)
+  )
+    return [[caller, target], ...direct];
   // Rank routes through a queue last for a read that the client awaits, since a queue returns no response.
   const queued = routes.filter((route) => !isDirect(route));
   if (queued.length === 0 || direct.length > 0) return [...direct, ...queued];
