@@ -1,6 +1,6 @@
 import { readFileSync, readdirSync } from "node:fs";
 import { join, resolve } from "node:path";
-import type { InputOptions } from "rolldown";
+import type { InputOptions, Plugin } from "rolldown";
 import { WITHOUT_OUR_SIDE_EFFECTS } from "./bundled-packages.ts";
 import { dropExamples } from "./drop-examples.ts";
 import { skipEntryPoints } from "./skip-entry-points.ts";
@@ -29,6 +29,19 @@ export const ALIASES = {
   "graphql/language/parser.js": "graphql/language/parser.mjs",
 };
 
+/** React Flow names and memoizes each component. Both look like side effects, which would keep the unused ones. */
+const dropUnusedComponents: Plugin = {
+  name: "drop-unused-components",
+  transform: {
+    filter: { id: /@xyflow[/\\]react/ },
+    handler(code) {
+      const [, memo = "memo"] = /\bmemo as ([\w$]+)/.exec(code) ?? [];
+      const unnamed = code.replace(/(?<=[;}])[\w$]+\.displayName=`\w+`;/g, "");
+      return unnamed.replaceAll(`=${memo}(`, () => `=/* @__PURE__ */${memo}(`);
+    },
+  },
+};
+
 /** How the app and the single-file whiteboard are bundled. */
 export const FOR_BROWSERS: InputOptions = {
   platform: "browser",
@@ -41,6 +54,7 @@ export const FOR_BROWSERS: InputOptions = {
   plugins: [
     skipEntryPoints,
     dropExamples,
+    dropUnusedComponents,
     {
       name: "stand-ins",
       resolveId: {
