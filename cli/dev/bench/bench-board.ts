@@ -68,25 +68,19 @@ async function openBoard(main: string, sheet: string): Promise<Page> {
   const page = await browser.newPage({ reducedMotion: "reduce" });
   await page.goto(url);
   await page.locator(BOX).waitFor();
-  // The board of an older build has no stages, and always shows the load.
-  const review = page.getByLabel("Stages").getByRole("button", { name: "Review" });
-  if (await review.isVisible()) {
-    await review.click();
-    await page.locator(".review-card, .review-end").first().waitFor();
-  }
+  await page.getByLabel("Stages").getByRole("button", { name: "Review" }).click();
+  await page.getByRole("region", { name: "Challenges" }).waitFor();
+  // The result shows the load of every box, and an open challenge may not.
+  const result = page.getByRole("button", { name: "Result", exact: true });
+  if (await result.isVisible()) await result.click();
   await page.locator(BOX).dispatchEvent("click");
+  await page.getByRole("button", { name: "Details" }).click();
   await page.getByLabel("Machines", { exact: true }).waitFor();
   return page;
 }
 
 async function timeEdit(page: Page, machines: number): Promise<Timing> {
-  const field = page.getByLabel("Machines", { exact: true });
-  // Review takes a size once it is submitted, and an older build as it is typed.
-  const isSubmitted = await page.locator(".review-size").isVisible();
-  await (isSubmitted ? field.fill(String(machines)) : field.selectText());
-  const edit = isSubmitted
-    ? "document.activeElement.form.requestSubmit()"
-    : `document.execCommand("insertText", false, "${machines}")`;
+  await page.getByLabel("Machines", { exact: true }).selectText();
   await setTimeout(PAUSE_MS);
   return await page.evaluate(`new Promise((resolve) => {
     const figure = () => document.querySelector("${BOX} .use").textContent;
@@ -102,7 +96,7 @@ async function timeEdit(page: Page, machines: number): Promise<Timing> {
     });
     observer.observe(document, { subtree: true, childList: true, characterData: true });
     const startedMs = performance.now();
-    ${edit};
+    document.execCommand("insertText", false, "${machines}");
   })`);
 }
 

@@ -13,18 +13,25 @@ const LAPTOP = { width: 1440, height: 900 };
 const ZOOM_PERCENTS = matrixRows({ always: [400], others: [200] });
 
 /** Where the page differs from what the geometry check in `readable-board.test.ts` takes for granted. */
-const DISAGREEMENTS = `{
+const TOO_SMALL = `{
   const canvas = document.querySelector(".canvas");
   const all = (selector) => [...canvas.querySelectorAll(selector)];
   const zoom = new DOMMatrix(getComputedStyle(all(".react-flow__viewport")[0]).transform).a;
+  [
+    ...(canvas.clientWidth < 1440 || canvas.clientHeight < 900 ? ["the canvas"] : []),
+    ...all(".box *, .hop *").filter((it) => zoom * parseFloat(getComputedStyle(it).fontSize) < 11).map((it) => it.textContent),
+  ];
+}`;
+
+/** The texts that do not fit the room that the layout gives them, at any zoom. */
+const OVERFLOWS = `{
+  const all = (selector) => [...document.querySelector(".canvas").querySelectorAll(selector)];
   const isOutside = (part) => {
     const [inner, outer] = [part, part.closest(".box")].map((it) => it.getBoundingClientRect());
     return inner.top < outer.top || inner.bottom > outer.bottom || inner.left < outer.left || inner.right > outer.right;
   };
   const list = (fault, elements) => elements.map((it) => fault + ": " + it.textContent);
   [
-    ...(canvas.clientWidth < 1440 || canvas.clientHeight < 900 ? ["the canvas is too small"] : []),
-    ...list("too small", all(".box *, .hop *").filter((it) => zoom * parseFloat(getComputedStyle(it).fontSize) < 11)),
     ...list("cut off", all(".name, .row-name, .use, .hops, .hop, .hop *").filter((it) => it.scrollWidth > it.clientWidth || it.scrollHeight > it.clientHeight + 1)),
     ...list("outside its box", all(".box-rows li, .box:not([data-shape=phone]) .name").filter(isOutside)),
   ];
@@ -64,13 +71,15 @@ describe("the layout of boards in the app", IN_BROWSER, () => {
     await page.setViewportSize(LAPTOP);
     await app.visit(page, "/designs/ticket-booking/answer/board");
     await page.locator(".use").first().waitFor();
-    await expect.poll(() => page.evaluate(DISAGREEMENTS)).toEqual([]);
+    await expect.poll(() => page.evaluate(OVERFLOWS)).toEqual([]);
     expect(new Set(await page.evaluate<boolean[]>(NAMES_ARE_CLEAR))).toEqual(new Set([true]));
     const board = new WhiteboardPage(page);
+    await expect.poll(() => board.coveredBoxes()).toEqual([]);
     await board.stage("Trace").click();
     await board.request("Pay for the seats").click();
     await page.locator(".hop b").first().waitFor();
-    await expect.poll(() => page.evaluate(DISAGREEMENTS)).toEqual([]);
+    await expect.poll(() => page.evaluate(TOO_SMALL)).toEqual([]);
+    expect(await page.evaluate(OVERFLOWS)).toEqual([]);
   });
 
   test("a walk-through keeps its boxes in place, resumes after an edit of its copy, and fits a phone", async ({
@@ -167,7 +176,7 @@ describe("the layout of boards in the app", IN_BROWSER, () => {
     await board.steps().last().click();
     await check(".trace-card");
     await board.stage("Review").click();
-    await check(".review-card");
+    await check(".challenge-card");
     await board.choose("Mock interview");
     await click("Start the interview");
     await check(".interviewer");

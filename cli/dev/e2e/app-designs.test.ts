@@ -180,12 +180,10 @@ describe("designs in the app", IN_BROWSER, () => {
     writeFileSync(join(cwd, "mocks", round, "worksheet.md"), shortenerSheet({ copies: "1" }));
     await candidate.locator(".react-flow__node", { hasText: "MySQL" }).waitFor();
     await new WhiteboardPage(candidate).stage("Questions").click();
-    await press(candidate, "Answers");
-    await candidate.getByRole("heading", { name: "Change an answer" }).waitFor();
+    await candidate.getByRole("region", { name: "Questions" }).waitFor();
     expect(await candidate.locator(".whiteboard").innerText()).not.toMatch(
       /% load|302, with|the redirect answer/,
     );
-    await press(candidate, "Close");
     await press(candidate, "Send my design");
     const design = await candidate.getByLabel("Your design, as a message").inputValue();
     await press(candidate, "Close");
@@ -220,10 +218,8 @@ describe("designs in the app", IN_BROWSER, () => {
     expect(faults).toEqual([]);
 
     await press(candidate, "End the interview");
-    await press(candidate, "Answers");
-    await candidate.getByRole("button", { name: /the redirect answer/ }).click();
-    await press(candidate, "Show the options");
-    await candidate.getByRole("button", { name: /302, with/ }).waitFor();
+    await candidate.locator("summary", { hasText: "the redirect answer" }).click();
+    await candidate.getByRole("radio", { name: /302, with/ }).waitFor();
     await press(candidate, "See my report");
     await paste(candidate, "Paste your friend's feedback here", feedback);
     await candidate.getByText("<b>Clear</b> talk").waitFor();

@@ -15,7 +15,12 @@ test(
     const cwd = await openAsTold(page, text.code());
     const board = new WhiteboardPage(page, cwd);
     const press = (words: string) => board.button(text.value(words)).first().click();
-    const answer = (name: string) => board.answer(new RegExp(`^${name}`));
+    const enter = (words: string) => page.keyboard.type(`${text.value(words)}\n`);
+    const follow = (words: string) => page.getByRole("link", { name: text.value(words) }).click();
+    const expectState = async (state: string) => {
+      await expectText(board.openChallenge()).toContain(state);
+      await expect.poll(() => board.coveredBoxes()).toEqual([]);
+    };
     const quickAdd = async (key: string, name: string, data: string) => {
       await page.keyboard.press(key);
       await page.getByLabel("Add a box").fill(name);
@@ -54,45 +59,53 @@ test(
     }
 
     await press("Open {}");
-    await press("and then press {}");
-    for (const [, choice = ""] of text.rows()) await answer(choice);
-    await board.field("Shards").fill(text.value("enter {} shards"));
-    await board.field("Replicas").fill(text.value("and {} replicas"));
-    await press("press {}");
-    await press("Pick {}");
-    await expectText(board.cards().first()).toContain("hot key");
-    await text.picture(page);
     await press("Press {}");
-    await expectText(page.locator(".tray")).toContain("Follow a link");
-    await press("and then {}");
+    await enter("type {}");
+    await expectText(board.tray()).toContain("ID collision");
+    await text.picture(page);
 
-    await press("Open {}");
-    await board.name(text.value("click {}")).click();
+    await press("Press {}");
+    await enter("add {}");
+    await expectText(board.tray()).toContain("duplicate key");
+    await expectState("Passed");
+    await press("Press {}");
+    await press("Pick {}");
+    await expectState("Passed");
+
+    // Review would not open at this challenge by itself, since an earlier one has failed too.
+    const title = text.value("Open {}");
+    await board.challenges().getByRole("button", { name: title }).click();
+    await press("Press {}");
+    await follow("{} shows it");
+    await follow("{} returns");
+    await expectText(board.openChallenge()).toContain(title);
+    await press("Press {}");
+    await enter("add {}");
+    await expectState("Passed with help");
+
+    await press("Press {}");
+    await expectState("Failed");
+    await board.name(text.value("Click {}")).click();
     const [key = "", cache = "", data = ""] = text.values(
-      "Press {} to add {}, a cache, with the data {}",
+      "press {} to add {}, a cache, with the data {}",
     );
     await quickAdd(key, cache, data);
-    await press("Open {}");
-    await board.request(text.value("pick {}")).click();
-    await board.trace(text.value("Then click {}"));
-    await board
-      .steps()
-      .filter({ hasText: text.value("the step {}") })
-      .click();
-    await page.keyboard.type(`${text.value("type {}, and press Enter")}\n`);
+    await press("Press {}");
+    await enter("enter {}");
+    await expectState("Passed");
 
-    await press("Open {}");
-    await expectText(board.cards()).toMatch(/Nothing else broke.*You fixed.*did not check/);
+    await press("Press {}");
+    await expectText(board.challenges()).toContain("6 of 6 passed");
     await text.picture(page);
-    await press("{} has your score");
+    await press("{} has your points");
     const [points] = /^[\d.]+ of 100/.exec(await page.locator(".review-result").innerText()) ?? [];
     await press("Press {}");
-    await page.getByRole("heading", { name: "Answer aloud" }).waitFor();
+    await press("you press {}");
     await board.choose(text.value("leads to {}"));
     await page.locator(".walk-stages").waitFor();
 
     const sheet = text.value("saved everything in {}");
-    await expect.poll(() => readFileSync(join(cwd, sheet), "utf8")).toContain("loop every 10");
+    await expect.poll(() => readFileSync(join(cwd, sheet), "utf8")).toMatch(/every[ =]10/i);
     const [writeBlank = [], grade = []] = kataCommands(text.code());
     expect((await runCli(awkwardFolder(), writeBlank)).stdout).toContain(sheet);
     expect((await runCli(cwd, grade)).stdout).toContain(`passes: ${points}`);

@@ -44,16 +44,14 @@ test("the board does what the README's picture says", IN_BROWSER, async ({ newPa
   await runCli(folder, ["worksheet", "ticket-booking", "--for", "answers", "--out", sheet]);
   writeFileSync(sheet, withRace(readFileSync(sheet, "utf8")));
   // A small window keeps the text legible in the narrow column of a README.
-  const page = await newPage({ viewport: { width: 1440, height: 760 }, deviceScaleFactor: 1.5 });
+  const page = await newPage({ viewport: { width: 1440, height: 860 }, deviceScaleFactor: 1.5 });
   await (await openApp(folder)).visit(page, "/designs/ticket-booking");
   const board = new WhiteboardPage(page);
   await board.stage("Review").click();
-  await board.button("Watch it happen").click();
-  const ending = page.locator(".replay > p b");
-  await page.locator(".replay").waitFor();
-  for (let step = 1; step < 4; step++) await page.keyboard.press("ArrowRight");
+  const ending = board.tray().getByRole("status");
   await ending.waitFor();
+  await expect.poll(() => board.coveredBoxes()).toEqual([]);
 
   const caption = await new Tutorial(README).picture(page);
-  await expectText(ending).toBe(caption.split('"')[1]);
+  await expectText(ending).toContain(caption.split('"')[1]);
 });

@@ -15,6 +15,17 @@ type Stage = "Scope" | "Draw" | "Trace" | "Review" | "Defend" | "Questions";
 export const TAG = "<img src=x onerror='window.hit = 1'>";
 export const SAFE = "[window.hit ?? 'safe', document.querySelectorAll('img, script').length]";
 
+const COVERED_BOXES = `{
+  const all = (selector) => [...document.querySelectorAll(selector)];
+  const canvas = document.querySelector(".canvas").getBoundingClientRect();
+  const covers = all(".review-column, .review-tray, .top-bar > *").map((it) => it.getBoundingClientRect());
+  all(".canvas [data-box]").filter((box) => {
+    const { left, right, top, bottom } = box.getBoundingClientRect();
+    return left < canvas.left || right > canvas.right || top < canvas.top || bottom > canvas.bottom ||
+      covers.some((it) => left < it.right && right > it.left && top < it.bottom && bottom > it.top);
+  }).map((box) => box.dataset.box);
+}`;
+
 export function expectText(it: Locator): ReturnType<typeof expect.poll<string | null>> {
   return expect.poll(() => it.textContent());
 }
@@ -84,9 +95,23 @@ export class WhiteboardPage {
     return this.#page.getByRole("list", { name: "Steps" }).getByRole("button");
   }
 
-  /** What Review shows now: a question, the pinned failures, or the end. */
-  cards(): Locator {
-    return this.#page.locator(".review-card, .review-end");
+  /** The column of Review, with the open challenge or the result. */
+  challenges(): Locator {
+    return this.#page.getByRole("region", { name: "Challenges" });
+  }
+
+  /** The title and the state of the open challenge. */
+  openChallenge(): Locator {
+    return this.#page.locator(".challenge-card > header");
+  }
+
+  tray(): Locator {
+    return this.#page.getByRole("region", { name: "Evidence" });
+  }
+
+  /** The names of the boxes that the column, the tray or the top bar overlaps, or the canvas cuts off. */
+  coveredBoxes(): Promise<string[]> {
+    return this.#page.evaluate(COVERED_BOXES);
   }
 
   /** Picks a command or a link of the More menu. */
@@ -122,17 +147,6 @@ export class WhiteboardPage {
   /** In Trace, clicks boxes and the buttons of their rows in turn, such as `read links in Cache`. */
   async trace(...clicks: readonly string[]): Promise<void> {
     for (const name of clicks) await this.name(name).or(this.button(name)).click();
-  }
-
-  /** In Review, gives these answers to one question after the other. */
-  async answer(...buttons: readonly (string | RegExp)[]): Promise<void> {
-    const reveal = this.#buttonIn(this.cards(), "Show the options");
-    for (const name of buttons) {
-      const answer = this.#buttonIn(this.cards(), name);
-      await answer.or(reveal).first().waitFor();
-      if (await reveal.isVisible()) await reveal.click();
-      await answer.click();
-    }
   }
 
   /** In a round, leaves a note for the report. */

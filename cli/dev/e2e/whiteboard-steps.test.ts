@@ -65,8 +65,8 @@ describe("steps on the whiteboard", IN_BROWSER, () => {
       await board.tabTo(control);
       await keyboard.press("Enter");
     };
-    const checkScreen = async () => {
-      const words = await screenWords(page);
+    const checkScreen = async (part?: string) => {
+      const words = await screenWords(page, part);
       expect(words.length, words.join(" ")).toBeLessThanOrEqual(MAX_WORDS);
       expect(await seriousFaults(page)).toEqual([]);
     };
@@ -98,19 +98,18 @@ describe("steps on the whiteboard", IN_BROWSER, () => {
     await checkScreen();
 
     await press(page.locator(".next-slot").getByRole("button", { name: "Review" }));
-    const title = board.cards().getByRole("heading").first();
-    const question = await title.innerText();
-    await checkScreen();
-    if (await board.button("Show the options").isVisible()) await keyboard.press("Enter");
-    await keyboard.press("1");
-    await expectText(title).not.toBe(question);
-    const skip = board.button(/^(?:Later|I don't know)$/);
-    while (await skip.isVisible()) await press(skip);
-    await board.button("Fix it").first().waitFor();
-    await checkScreen();
+    await board.openChallenge().waitFor();
+    // The list and the evidence stay in view, but only the open challenge has to be read.
+    await checkScreen(".challenge-card");
+    await press(board.button("Say it"));
+    await keyboard.type("with a short random ID, only if absent\n");
+    await expectText(board.openChallenge()).toContain("Passed");
+    await page.emulateMedia({ colorScheme: "dark" });
+    await checkScreen(".challenge-card");
+    await page.emulateMedia({ colorScheme: "light" });
 
     await press(board.stage("Defend"));
-    await board.button("I have answered").waitFor();
+    await board.button("Show a model answer").waitFor();
     await checkScreen();
 
     await page.reload();
@@ -135,7 +134,7 @@ describe("steps on the whiteboard", IN_BROWSER, () => {
     await board.button("Open your draft of version 3").click();
     expect(await board.save(FILE)).toBe(old);
     await board.stage("Review").click();
-    await board.button("Points").click();
+    await board.button("Show score").click();
     await board.expectTerminalGrade(FILE);
 
     const setup = { minutes: 45, level: "mid", role: "solo", seed: 1, overrides: {} } as const;

@@ -72,7 +72,8 @@ describe("the whiteboard on a touch screen", IN_BROWSER, () => {
       await board.button("write tweets in Database").tap();
       await expectText(board.steps().last()).toContain("write tweets");
       await board.stage("Review").tap();
-      await expectText(board.cards()).toMatch(/stops short|is not traced yet/);
+      await expectText(board.openChallenge()).toContain("Requests work");
+      await board.button("Result").tap();
       await web.tap();
       await expectText(web).toContain("% load");
       expect(await board.save("twitter.md")).toMatch(

@@ -33,11 +33,13 @@ test.for(NAMES)(
     await expectText(prompt).toMatch(/^CLICK WHAT THIS REQUEST READS/);
     await click("Redo");
     await click("Review");
-    const title = board.cards().getByRole("heading");
-    await expectText(title).toMatch(/^[^a-z]+$/);
-    const question = await title.textContent();
-    await click("Later");
-    await expectText(title).not.toBe(question);
+    const challenge = board.openChallenge();
+    await expectText(challenge).toMatch(/^[^a-z]+$/);
+    const first = await challenge.textContent();
+    await board.challenges().locator("button[title]").first().click();
+    await expectText(challenge).not.toBe(first);
+    await click("Result");
+    await expectText(board.challenges()).toMatch(/^\d OF 6 PASSED/);
 
     await page.locator(".more-menu > button").click();
     await click("Mock interview");

@@ -50,8 +50,8 @@ describe("a worksheet's page", IN_BROWSER, () => {
     }`);
     await board.dropFile("mine.md");
     await board.stage("Review").click();
-    await board.button("Summary").click();
-    await board.button("Points").click();
+    await board.button("Result").click();
+    await board.button("Show score").click();
     await board.expectTerminalGrade("mine.md");
     await expectText(page.locator(".review-result")).toContain("12K/s, which is too low");
     await page.getByRole("checkbox", { name: "Reveal" }).check();
@@ -114,7 +114,7 @@ describe("a worksheet's page", IN_BROWSER, () => {
     await board.button("Agree on the scope").click();
     await board.stage("Trace").click();
     await board.button(/^Add a request/).click();
-    await board.button("See a link's clicks optional").waitFor();
+    await board.button(/^See a link's clicks optional/).waitFor();
     await board.note(`how many new links are there ${TAG}`);
     writeFileSync(join(folder, "first.md"), firstDesign());
     await board.dropFile("first.md");

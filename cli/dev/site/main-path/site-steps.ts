@@ -98,9 +98,10 @@ export const SITE_STEPS: Readonly<Record<string, Step>> = {
   },
 };
 
-/** Review keeps the load back while it has questions, unless a box is picked. */
+/** Review opens at the untraced request. The result shows the load. */
 async function seeOverload(visitor: Visitor): Promise<void> {
   await visitor.click("Review", ".stage-switch button");
+  await visitor.click("Result", ".review-column button");
   await visitor.click("web", "[data-box]");
   await visitor.see("243% load", "[data-box=web]");
 }

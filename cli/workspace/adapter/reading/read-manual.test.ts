@@ -117,7 +117,7 @@ test("the app, messages, comments and templates name only pages and headings tha
 });
 
 test("a screenshot comes with its size", () => {
-  const { pictures = [] } = prepareMarkdown("![a](pictures/whiteboard.png)", docsPage("README.md"));
+  const { pictures = [] } = prepareMarkdown("![a](pictures/race.png)", docsPage("README.md"));
   expect(pictures).toMatchObject([{ pngBase64: expect.stringMatching(/^iVBOR/) as string }]);
   expect(pictures[0]?.width).toBeGreaterThan(pictures[0]?.height ?? Infinity);
 });
