@@ -68,8 +68,9 @@ function keyInTable({ blueprint, route, hop }: SilentStep): Candidate[] {
   const keys = table.keys.filter(({ kind }) => kind === "primary" || kind === "unique");
   for (const earlier of route.hops.slice(0, route.hops.indexOf(hop))) {
     const source = earlier.verb === "write" ? stepTableOf(blueprint, earlier)?.table : undefined;
-    const id = source?.keys.find(({ kind }) => kind === "primary")?.columns.join() ?? "id";
-    if (source === table || isSameName(id, "id")) continue;
+    if (source === undefined || source === table) continue;
+    const own = source.keys.find(({ kind }) => kind === "primary")?.columns.join() ?? "id";
+    const id = isSameName(own, "id") ? [...nameWords(source.name), own].join("_") : own;
     if (keys.some(({ columns }) => isSameName(columns.join(), id))) return [read("row")];
   }
   return [];

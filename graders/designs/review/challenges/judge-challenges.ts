@@ -66,14 +66,19 @@ function outcomeOf(challenge: Challenge, evidence: Evidence, doubts: Diagnostic[
   return { state: reasons.length > 0 ? "not-checked" : "passed", reasons };
 }
 
-/** A challenge's optional incidents that the design fails. Like a left-out request, they cost the challenge but not the pass. */
+/** The failed optional incidents that strike a challenge's requests. Like a left-out request, they cost the challenge but not the pass. */
 function missedIncidents(challenge: Challenge, { calculation, checks }: Evidence): Diagnostic[] {
-  if (!isInForce(CHALLENGES_DECIDE, calculation.blueprint.edition)) return [];
+  const { blueprint } = calculation;
+  if (!isInForce(CHALLENGES_DECIDE, blueprint.edition)) return [];
   const missed: Diagnostic[] = [];
   for (const { id, label, faults } of checks.filter((it) => familyOf(it.id) === "incident")) {
-    const miss = faults.find(({ isQuestion }) => isQuestion !== true);
-    if (miss && assignFinding(calculation, id, miss)?.challenge.id === challenge.id)
-      missed.push({ rule: "challenge-waits-for-incident", params: { title: label } });
+    const { event, request = "" } = blueprint.task.incidents?.[id.replace("incident.", "")] ?? {};
+    if (!challenge.requests.includes(request) || faults.every((it) => it.isQuestion)) continue;
+    const miss = { rule: "challenge-waits-for-incident", params: { title: label } } as const;
+    const topic = event === "spike" || event === "cache-restart" ? "load" : "failover";
+    const line = blueprint.route(request)?.line;
+    const owner = assignFinding(calculation, id, { ...miss, topic, line });
+    if (owner?.challenge.id === challenge.id) missed.push(miss);
   }
   return missed;
 }
@@ -82,7 +87,9 @@ function missedIncidents(challenge: Challenge, { calculation, checks }: Evidence
 function whyNotRun(challenge: Challenge, evidence: Evidence): Diagnostic | undefined {
   const { calculation, isComputed, checks } = evidence;
   const { task, sketched } = calculation.blueprint;
-  const leftOut = challenge.requests.filter((id) => sketched.includes(id));
+  const leftOut = challenge.requests.filter(
+    (id) => sketched.includes(id) && !waitsAtProvider(calculation.blueprint, id),
+  );
   const labels = leftOut.map((id) => task.requests[id]?.label ?? id);
   if (labels.length > 0) return { rule: "challenge-left-out", params: { labels } };
   if (!isComputed) return { rule: "challenge-waits-for-requests" };
@@ -99,6 +106,14 @@ function whyNotRun(challenge: Challenge, evidence: Evidence): Diagnostic | undef
     if (owner.isNamed || !isLeftOut(calculation.blueprint, incident)) return skipped;
   }
   return undefined;
+}
+
+/** Whether a provider delivers the one push that a device waits for, so that the design holds no connection. */
+function waitsAtProvider(blueprint: Blueprint, request: string): boolean {
+  const sender = blueprint.route(blueprint.task.requests[request]?.devices?.wokenBy ?? "");
+  if (sender === undefined || blueprint.value(sender.way["push"] ?? "0") !== 1) return false;
+  const pushes = sender.hops.filter(({ verb }) => verb === "push");
+  return pushes.length > 0 && pushes.every(({ from }) => from.kind === "external");
 }
 
 /** Whether an open question may hide a failure: what a name means, or how a store is sized and partitioned. */

@@ -2,7 +2,7 @@ import type { Blueprint, Route } from "../../calculate/blueprint.ts";
 import { type Hop, isLocal } from "../../design/design.ts";
 import { commitTogether, isRecordOfKeys } from "../../design/retry-keys.ts";
 import type { WrittenColumn } from "../../design/written-entity.ts";
-import { isId, isTime } from "../../sheet/tables/column-kinds.ts";
+import { isId, isTime, mentions } from "../../sheet/tables/column-kinds.ts";
 import { columnNamed } from "../../sheet/tables/match-columns.ts";
 import { hasFact } from "../../task/products.ts";
 import { type Diagnostic, diagnosticOf } from "../../text/diagnostic.ts";
@@ -36,6 +36,9 @@ const BUILT_IN_VERSION = /^(?:xmin|ora_rowscn|_?etag|cas)$/i;
 /** The words for a claim or a running total, which the winner of a race changes. */
 const CHANGING =
   /^(?:hold|holder|held|lease|leased|lock|locked|claimed|reserved|reservation|assigned|worker|expire|expiry|until|next|last|latest|current|highest|count|sum|balance|remaining|refunded|refilled|used|score)$/;
+/** The names for who has a row, when it is due next, or when it was taken: `owner`, `run_at`, `accepted_by`. */
+const TAKEN =
+  /^(?:owner|assignee|due|execut|run|fire|schedule|trigger|(?!created|requested|posted)\w+(?:ed|en|old)(?:at|by)$)/;
 const OFFSET = /^(?:offset|checkpoint|position|lsn|seq|sequence|watermark|cursor|batch)$/;
 
 /** Finds the steps whose guard, key or state has no column in their table. */
@@ -147,7 +150,7 @@ function readingAt(
       attribute === "guard=unique" || compares.slice(1).some((it) => own.roles.get(it) === column);
     if (fitting.includes(column) && !(isCondition && isSubstitute)) return undefined;
     if (!isCondition || hasOtherGuard(route, hop)) return notChecked;
-    const changes = isChangedByRival(own, compares, column);
+    const changes = isChangedByRival(own, compares, column) ?? linksRows(blueprint, route, column);
     if (changes === false) return { ...missing, params: { ...missing.params, isUnfit: true } };
     if (changes === true) return notChecked;
     const reason = `two rival writes both leave \`${own.table.name}.${named}\` unchanged, so both succeed`;
@@ -179,10 +182,18 @@ function isChangedByRival(
   // Beside a count, a substitute may be only its limit. Beside a status, a reference says who has the row.
   const isCompared = compares.some((it) => roles.get(it) === column);
   if (isCompared && (wanted === "status" || !roles.has(wanted))) return true;
-  const isHolder =
-    isId(column) && CLAIMANT.test(normalizeName(column.name)) && unknown.includes(column);
+  const name = normalizeName(column.name);
+  const isHolder = TAKEN.test(name) || (CLAIMANT.test(name) && unknown.includes(column));
   if (wanted === "status" && (isHolder || hasWord(column, STATUS))) return true;
   return hasWord(column, CHANGING) || undefined;
+}
+
+/** True if a column refers to a row that the same request writes or competes for, as a trip does to its driver. */
+function linksRows(blueprint: Blueprint, route: Route, column: WrittenColumn): true | undefined {
+  const written = route.hops.filter(({ verb }) => verb === "write").map(({ name }) => name);
+  const data = [...written, ...(route.task?.contested ?? [])];
+  const names = data.flatMap((name) => [name, blueprint.data(name).entity ?? name]);
+  return (isId(column) && mentions(column, names)) || undefined;
 }
 
 /** @param compares the task's names for the columns that a condition may test, the expected column first */

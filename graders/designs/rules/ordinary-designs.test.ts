@@ -1,0 +1,60 @@
+import { expect, test } from "vitest";
+import { gradeChanged, gradeEdited } from "../../fixtures/design-sheet.ts";
+
+/** The challenges that do not pass, in a ride-hailing design that sends its offers through a provider. */
+function openChallenges({ column = "status", provider = "APNs", paymentKey = "trip_id" }) {
+  const changes = {
+    boxes: `| box | kind |\n|---|---|\n| ${provider} | external |`,
+    dataModel: `positions(driver_id pk, geohash, lat, lng)
+      trips(id pk, city, rider_id, driver_id, status, fare, owner, accepted_by, execute_at)
+      drivers(id pk, city, status, trip_id)
+      payments(${paymentKey} pk, city, amount, status)`,
+    requests: {
+      listen: "",
+      book: `Rider->>Gateway: book
+        Gateway->>Trip service: book
+        Trip service->>Trips DB: write trips [key=caller, column=id]
+        Trips DB-)Kafka: relay
+        Kafka-)Matcher: deliver
+        Matcher->>Geo index: read positions
+        Matcher->>${provider}: call`,
+      accept: `Driver->>Gateway: accept
+        Gateway->>Trip service: accept
+        Trip service->>Trips DB: write trips [guard=state, column=${column}] + write drivers [guard=state]`,
+      finish: `Driver->>Gateway: finish
+        Gateway->>Trip service: finish
+        Trip service->>Trips DB: write trips + write drivers
+        Trips DB-)Kafka: relay
+        Kafka-)Payment worker: deliver
+        Payment worker->>Payment provider: call [key=row]
+        Payment worker->>Trips DB: write payments [mode=overwrite]`,
+    },
+    jobs: "",
+  };
+  const { challenges } = gradeChanged("uber", changes, { edition: 4 }).design!;
+  return challenges.filter(({ state }) => state !== "passed").map(({ id }) => id);
+}
+
+test.for(["driver_id", "owner", "accepted_by", "execute_at"])("the winner changes %s", (column) => {
+  expect(openChallenges({ column })).not.toContain("twoRiders");
+});
+
+test("a condition on the rider stops no second driver", () => {
+  expect(openChallenges({ column: "rider_id" })).toContain("twoRiders");
+});
+
+test("only a push provider reaches a phone without a connection", () => {
+  expect(openChallenges({})).not.toContain("offer");
+  expect(openChallenges({ provider: "Mapbox" })).toContain("offer");
+});
+
+test("an upsert under the ID of an earlier row happens once", () => {
+  expect(openChallenges({})).not.toContain("sentTwice");
+  expect(openChallenges({ paymentKey: "trip_id, id" })).toContain("sentTwice");
+});
+
+test("an optional incident costs only a challenge about the request that it strikes", () => {
+  const edited = { wrongDesign: "reloads-reach-the-gateway", edits: [] };
+  const { challenges } = gradeEdited("ticket-booking", edited, { edition: 4 }).design!;
+  expect(challenges.filter(({ state }) => state !== "passed")).toMatchObject([{ id: "seatMap" }]);
+});

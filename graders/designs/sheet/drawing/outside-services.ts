@@ -1,0 +1,39 @@
+import type { Box, Hop } from "../../design/design.ts";
+import type { Assignment } from "../../task/assignment.ts";
+import { isInForce } from "../../task/editions/editions.ts";
+import { defaultProviderIn, providersIn } from "../../task/providers.ts";
+import type { TypedStep } from "./typed-steps.ts";
+
+/* Reads what an external box does from its name. */
+
+const PUSH = /\b(?:push|apns?|fcm|gcm)\b/i;
+const SERVICES = [
+  new RegExp(`${PUSH.source}|notif|paging|mail|\\bsms\\b|twilio|sendgrid`, "i"),
+  /pay|checkout|\bpsp\b|stripe|adyen|braintree/i,
+  /\bmap(?:s|ping|box)?\b/i,
+];
+
+const namesOf = ({ name, product = "" }: Box): string => `${name} ${product}`;
+
+/** Reads a bare `call` as `call other` if its box offers another service than the task's provider does. */
+export function withCallee(step: TypedStep, to: Box, { task, edition }: Assignment): TypedStep {
+  if (step.isBareCall !== true || !isInForce({ sinceEdition: 4 }, edition)) return step;
+  const label = providersIn(task).get(defaultProviderIn(task) ?? "")?.label ?? "";
+  const wanted = SERVICES.find((it) => it.test(label));
+  const offered = SERVICES.filter((it) => it.test(namesOf(to)));
+  const isOther = wanted !== undefined && offered.length > 0 && !offered.includes(wanted);
+  return isOther && providersIn(task).size === 1 ? { ...step, name: "other" } : step;
+}
+
+/** Adds the push that follows from a call to a push provider, in a request that draws no push. */
+export function withProviderPush(hops: Hop[], { edition }: Assignment): Hop[] {
+  const client = hops.find(({ from }) => from.kind === "client")?.from;
+  const call = hops.find(
+    ({ verb, to }) => verb === "pass" && to.kind === "external" && PUSH.test(namesOf(to)),
+  );
+  if (!call || !client || !isInForce({ sinceEdition: 4 }, edition)) return hops;
+  if (hops.some(({ verb }) => verb === "push")) return hops;
+  const arrow = { from: call.to, to: client, parent: call, isHandOff: true, isBeforeReply: false };
+  const push: Hop = { ...call, ...arrow, verb: "push", attributes: {} };
+  return hops.toSpliced(hops.indexOf(call) + 1, 0, push);
+}
