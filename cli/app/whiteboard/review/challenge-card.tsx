@@ -43,12 +43,12 @@ export function ChallengeCard({
   const { id, title, state, challenge, items } = entry;
   const { sheet, run } = useWhiteboard();
   const guide = useGuide(id);
-  const blueprint = state === "passed" ? run?.calculation?.blueprint : undefined;
-  const technique = blueprint && guide && techniqueUsed(blueprint, guide, blockedLine);
+  const calculation = state === "passed" ? run?.calculation : undefined;
+  const technique = calculation && guide && techniqueUsed(calculation, guide);
   const steps = useStepEditing({
     item,
     guide,
-    goodLine: blockedLine ?? technique?.line,
+    goodLine: blockedLine ?? technique?.hop.line,
     editedLine,
   });
   const notice = useRerunNotice(items);
@@ -90,8 +90,8 @@ export function ChallengeCard({
           {notice && ` · ${notice}`}
         </small>
       </header>
-      <RequestSteps steps={steps} onNoPhrase={challenge && explainInstead} />
       {item && isHelped && !isMisread && <ChallengeHelp guide={guide} item={item} />}
+      <RequestSteps steps={steps} onNoPhrase={challenge && explainInstead} />
       {item && !isBusy && (
         <ItemPrompt key={item.key} item={item} steps={steps} isBrief={isHelped}>
           {!isHelped && <Button onClick={askForHelp}>I don’t know</Button>}

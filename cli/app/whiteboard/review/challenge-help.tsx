@@ -30,6 +30,18 @@ const PART_IDEAS = {
   estimates: "Divide each daily figure by 100,000 to get a rate per second.",
 };
 
+/** Words that help defines wherever it uses them. */
+const TERMS = {
+  Shard: "one part of the data, on machines of its own.",
+  Replica: "a machine with a copy of the same data.",
+  Redis: "a fast store that keeps its data in memory.",
+  Kafka: "a queue that keeps its messages on disk.",
+  Miss: "the cache does not have the entry.",
+  TTL: "time to live, after which an entry expires.",
+  Ack: "a worker tells the queue that a message is done.",
+  Async: "the caller does not wait for the result.",
+};
+
 const MAX_UNFOLDED_LINES = 7;
 
 interface Props {
@@ -48,11 +60,18 @@ export function ChallengeHelp({ guide, item }: Props): ReactElement {
   );
   // The challenge's own explanation describes our steps.
   const isOurs = guide !== undefined && (change === undefined || change.borrows === "steps");
-  const ownIdea = item.kind === "trace" || change?.borrows === "steps" ? undefined : change?.idea;
-  const name = guide?.techniques.find((it) => it === change?.idea?.name) ?? guide?.techniques[0];
-  const idea = isOurs ? { name, meaning: guide.explanation } : ownIdea;
+  const idea = item.kind === "trace" ? undefined : change?.idea;
   const part = item.kind === "write" ? item.part : partBehind(whiteboard, item);
-  const advice = idea?.meaning || adviceOn(whiteboard, item) || (part && PART_IDEAS[part]);
+  const advice =
+    idea?.meaning ||
+    (isOurs && guide.explanation) ||
+    adviceOn(whiteboard, item) ||
+    (part && PART_IDEAS[part]);
+  const { lines } = changeLines(sheet.text, change?.changedSheet ?? sheet.text);
+  const shown = [advice, ...lines.map(({ text }) => text)].join(" ");
+  const terms = Object.entries(TERMS).filter(
+    ([term]) => term !== idea?.name && new RegExp(`\\b${term}(?:e?s|ed)?\\b`, "i").test(shown),
+  );
   const isReading = item.kind === "choose" && item.answerBy === "reading";
   // Only the user's own design has an address to come back to.
   const stage = use(HasLessons) && use(CompareAddress) !== undefined && guide?.stage;
@@ -64,8 +83,13 @@ export function ChallengeHelp({ guide, item }: Props): ReactElement {
       {change ? (
         <ChangeToMake item={item} change={change} />
       ) : (
-        !advice && <p>Pick what is true of your design.</p>
+        !advice && <p>kata has no change to suggest. Answer below for the design that you mean.</p>
       )}
+      {terms.map(([term, meaning]) => (
+        <small key={term}>
+          <b>{term}</b>: {meaning}
+        </small>
+      ))}
       <div onClick={() => guide && leftChallenges.set(slug, guide.id)}>
         {stage ? (
           <a href={`#${ADDRESS.answerPart(slug, stage)}`}>See it in the walk-through</a>

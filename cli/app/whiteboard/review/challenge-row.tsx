@@ -34,11 +34,11 @@ export function ChallengeRow({
   onOpen: () => void;
 }): ReactElement {
   const { id, title, state, challenge, items } = entry;
-  const blueprint = useWhiteboard().run?.calculation?.blueprint;
+  const calculation = useWhiteboard().run?.calculation;
   const guide = useGuide(id);
   let reason = SHORT_REASONS[challenge?.reasons[0]?.rule ?? ""];
   if (state === "failed") reason = items[0]?.failure?.headline;
-  if (state === "passed") reason = blueprint && guide && techniqueUsed(blueprint, guide)?.name;
+  if (state === "passed") reason = calculation && guide && techniqueUsed(calculation, guide)?.name;
   if (state === "on-your-word" && challenge?.explanation) reason = `“${challenge.explanation}”`;
   return (
     <li data-state={state}>

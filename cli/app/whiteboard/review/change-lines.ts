@@ -25,6 +25,8 @@ interface Statement {
   readonly line?: number;
   /** Whether phrases say all that a step states. */
   readonly isTypable?: boolean;
+  /** Whether a step has no words of its own, so that only its arrow identifies it. */
+  readonly isBare?: boolean;
   readonly place: string;
   readonly text: string;
 }
@@ -44,7 +46,7 @@ export function changeLines(before: string, after: string): Change {
   return {
     phrase:
       isReworded && was?.line
-        ? { line: was.line, step: `“${was.text || was.place}”`, text: first.text }
+        ? { line: was.line, step: `“${was.isBare ? was.place : was.text}”`, text: first.text }
         : undefined,
     lines: [...removed, ...added].map(({ place, text, request }, at) => ({
       request,
@@ -64,7 +66,7 @@ function statementsIn(sheet: string): Statement[] {
       row.machines && `${row.machines} machines`,
       row.shards && `${row.shards} shards`,
       row.copies && `${row.copies} replicas`,
-      row["shard key"] && `partitioned by ${row["shard key"]}`,
+      row["shard key"] && `partition key: ${row["shard key"]}`,
       row.regions && `regions: ${row.regions}`,
     ];
     statements.push({ place: `Box ${row.box}`, text: cells.filter(Boolean).join(", ") });
@@ -85,7 +87,14 @@ function statementsIn(sheet: string): Statement[] {
       const label = isTypable
         ? printPhrases(parts)
         : [printPhrases(phrased).replace("[]", ""), comment].filter(Boolean).join(": ");
-      statements.push({ request: id, line, place, isTypable, text: isReply ? "response" : label });
+      statements.push({
+        request: id,
+        line,
+        place,
+        isTypable,
+        isBare: !parts[0]?.words,
+        text: isReply ? "response" : label,
+      });
     }
   for (const part of ["dataModel", "api"] as const)
     for (const text of firstFieldOf(sheet, part)?.raw.split("\n") ?? [])

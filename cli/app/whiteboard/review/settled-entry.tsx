@@ -4,6 +4,7 @@ import {
   inOwnWords,
   REQUESTS_ENTRY,
   statementOf,
+  type techniqueUsed,
 } from "../../../../graders/designs/index.ts";
 import { Button } from "../../../ui/parts/button.tsx";
 import { withCode } from "../findings/findings.tsx";
@@ -14,7 +15,7 @@ import { WrittenPart } from "./written-part.tsx";
 
 interface Props {
   readonly entry: AgendaEntry;
-  readonly technique: { readonly name: string; readonly tradeOff: string } | undefined;
+  readonly technique: ReturnType<typeof techniqueUsed>;
   readonly onExplain: () => void;
 }
 
@@ -42,10 +43,18 @@ export function SettledEntry({ entry, technique, onExplain }: Props): ReactEleme
   if (state === "passed")
     return (
       <>
-        <h4 className="technique">
-          {technique?.name ?? `The usual way: ${guide.techniques.join(", ")}`}
-        </h4>
-        {technique === undefined && <p>{withCode(guide.explanation)}</p>}
+        <h4 className="technique">{technique?.name ?? "Nothing broke in your design"}</h4>
+        {technique ? (
+          <p>
+            {technique.meaning} You use this in{" "}
+            <b>{technique.route.task?.label ?? "a background job"}</b>, at {technique.hop.from.name}{" "}
+            → {technique.hop.to.name}.
+          </p>
+        ) : (
+          <p>
+            <b>The usual way: {guide.techniques[0]}.</b> {withCode(guide.explanation)}
+          </p>
+        )}
         <p>
           <b>Trade-off.</b> {withCode(technique?.tradeOff ?? guide.tradeOff)}
         </p>

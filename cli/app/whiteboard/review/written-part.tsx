@@ -1,5 +1,10 @@
 import { type ReactNode, useState } from "react";
-import { isAnswerLine, type OpenItem, setFenceBody } from "../../../../graders/designs/index.ts";
+import {
+  isAnswerLine,
+  type OpenItem,
+  setFenceBody,
+  withoutStaleAnswers,
+} from "../../../../graders/designs/index.ts";
 import { Button } from "../../../ui/parts/button.tsx";
 import { withCode } from "../findings/findings.tsx";
 import { SheetPart } from "../sheet/sheet-part.tsx";
@@ -53,7 +58,9 @@ export function WrittenPart({ part, isFolded }: { part: PartName; isFolded?: boo
       />
       <Button
         variant="primary"
-        onClick={() => sheet.edit((text) => setFenceBody(text, field, body))}
+        onClick={() =>
+          sheet.edit((text) => withoutStaleAnswers(text, setFenceBody(text, field, body)))
+        }
       >
         Run it
       </Button>

@@ -1,60 +1,41 @@
-import type { Blueprint } from "../../calculate/blueprint.ts";
-import { techniqueOf } from "../../sheet/drawing/print-phrase.ts";
-import type { Challenge } from "../../task/challenge.ts";
+import type { Calculation } from "../../calculate/calculation.ts";
+import { stepOf } from "../../design/design.ts";
+import type { Challenge, Coverage } from "../../task/challenge.ts";
+import { techniquesIn, type TechniqueUsed } from "./techniques-in.ts";
 
-/** A technique that one of the user's steps states. */
-export interface TechniqueUsed {
-  readonly name: string;
-  readonly tradeOff: string;
-  readonly line: number;
-}
-
-/** The attribute that answers the findings of a topic. */
-const ATTRIBUTE_OF_TOPIC: Readonly<Record<string, string>> = {
-  race: "guard",
-  retry: "key",
-  ids: "id",
-};
-
-/** The techniques that can stand in for a challenge's usual one, and what each costs. */
-const TRADE_OFFS: Readonly<Record<string, string>> = {
-  "conditional write": "You hold no lock between read and write, but the loser must retry.",
-  "optimistic locking": "You hold no lock, but under contention most writers must retry.",
-  "pessimistic locking": "Nobody retries, but writers wait for the lock, and can deadlock.",
-  "unique constraint": "The database decides, but only among the rows of one shard.",
-  "atomic operation": "There is no lock or retry, but all the logic must fit in one command.",
-  "single writer": "Writes need no locks, but they stop while their owner fails over.",
-  "idempotency key": "Each key must be stored for as long as a retry can arrive.",
-  "idempotent write": "No key is stored, but a late retry can overwrite a newer value.",
-  "transactional offset commit": "The offset must live in the same store as the result.",
-  UUID: "Servers need no coordination, but the IDs are long, and random ones do not sort by time.",
-  "Snowflake ID": "IDs sort by time, but each machine needs its own number and a steady clock.",
-  "ticket server": "IDs are short, but easy to guess, and the counter must stay available.",
-};
-
-/**
- * The technique with which a design meets a challenge, if a step states one.
- * @param line the step that is known to block the challenge's run
- */
+/** The technique with which a design meets a challenge: one that the challenge lists, or else one that prevents its main failure. */
 export function techniqueUsed(
-  { routes }: Blueprint,
-  challenge: Challenge,
-  line?: number,
+  calculation: Calculation,
+  { requests, covers, techniques }: Challenge,
+  uses = techniquesIn(calculation),
 ): TechniqueUsed | undefined {
-  const { requests, covers, techniques } = challenge;
-
-  for (const { request = "", hops } of routes)
-    for (const hop of hops) {
-      if (line === undefined ? !requests.includes(request) : hop.line !== line) continue;
-      const deciding = covers
-        .filter(({ data }) => line !== undefined || (data?.includes(hop.name) ?? true))
-        .flatMap(({ findings }) => findings.map((it) => ATTRIBUTE_OF_TOPIC[it]));
-      for (const [attribute, value] of Object.entries(hop.stated ?? hop.attributes)) {
-        const name = techniqueOf(attribute, value) ?? "";
-        const alternative = deciding.includes(attribute) ? TRADE_OFFS[name] : undefined;
-        const tradeOff = name === techniques[0] ? challenge.tradeOff : alternative;
-        if (tradeOff !== undefined) return { name, tradeOff, line: hop.line };
-      }
-    }
-  return undefined;
+  const { routes, task } = calculation.blueprint;
+  const own = routes.filter(({ request = "" }) => requests.includes(request));
+  const data = own.flatMap(({ hops }) => hops.map(({ name }) => name)).filter(Boolean);
+  const isCovered = ({ prevents, hop, route }: TechniqueUsed, cover: Coverage): boolean => {
+    const isHot = task.hotKeys.some(({ step }) => step === stepOf(hop));
+    return (
+      (cover.in ?? requests).includes(route.request ?? "job") &&
+      cover.data?.includes(hop.name) !== false &&
+      cover.findings.some((it) => prevents.includes(it) && (it !== "hotKey" || isHot))
+    );
+  };
+  // Jobs and fan-outs work for the requests that use their data.
+  const nearby = uses.filter(
+    ({ name, hop, route }) =>
+      own.includes(route) || (/job|fan-out/.test(name) && data.includes(hop.name)),
+  );
+  const main = nearby.filter((it) => covers[0] && isCovered(it, covers[0]));
+  // The first guard that two rivals meet decides their race.
+  const guards = main.filter(({ prevents }) => prevents.includes("race"));
+  const [guard] = guards.toSorted((a, b) => a.hop.line - b.hop.line);
+  if (guard && covers[0]?.findings[0] === "race") return guard;
+  for (const listed of techniques) {
+    const named = nearby.filter(({ terms }) =>
+      terms.some((it) => ` ${listed} `.includes(` ${it} `)),
+    );
+    const use = named.find((it) => covers.some((cover) => isCovered(it, cover))) ?? named[0];
+    if (use) return use;
+  }
+  return main[0];
 }

@@ -4,6 +4,7 @@ import { isSameName } from "../../text/names.ts";
 import { numberLines } from "../../text/numbered-line.ts";
 import { isAnswerLine } from "../answers/is-answer-line.ts";
 import { blockText } from "../document/split-blocks.ts";
+import { readAnswer } from "../tables/answer-lines.ts";
 import { readEntities } from "../tables/parse-entities.ts";
 import { tableLines } from "../tables/table-text.ts";
 import { blocksOf, type Fence, fenceBody, setFenceBody } from "./edit-lines.ts";
@@ -62,6 +63,24 @@ export function writeTable(
   const lines = model.length === 0 ? [] : fenceBody(text, model).split("\n");
   const body = lines.toSpliced(line - model.line, length, ...added).join("\n");
   return { text: setFenceBody(text, model, body), place: { line, length: added.length } };
+}
+
+/** Drops the answers that say what a table lacks, if an edit has changed that table. kata asks again if it must. */
+export function withoutStaleAnswers(before: string, after: string): string {
+  const isCurrent = (line: string): boolean => {
+    const answer = readAnswer(line.replace(/^\W+/, ""), 0);
+    if (answer?.table === undefined) return true;
+    const isLack =
+      answer.kind === "read"
+        ? ["unwritten", "scan"].includes(answer.way)
+        : answer.isDenied && !answer.isElsewhere;
+    const [old, now] = [findTable(before, answer.table), findTable(after, answer.table)];
+    return (
+      !isLack ||
+      (old && fenceBody(before, old.ownPlace)) === (now && fenceBody(after, now.ownPlace))
+    );
+  };
+  return after.split("\n").filter(isCurrent).join("\n");
 }
 
 function modelFences(text: string): Fence[] {

@@ -62,7 +62,7 @@ export function* borrowedParts(
     yield group.reduce((sheet, { write }) => write(sheet), text);
 }
 
-/** Gives the user's table the keys and columns of ours. Its names and its other columns stay. */
+/** Gives the user's table the keys and columns of ours. Its names, other columns and indexes stay. */
 function withTable(blueprint: Blueprint, text: string, entity: Entity): string {
   const placed = blueprint.design.keys.model.placements
     .get(entity.id)
@@ -88,6 +88,12 @@ function withTable(blueprint: Blueprint, text: string, entity: Entity): string {
     line.slice(line.indexOf("(") + 1, -1),
     ...others.map((it) => (uniques.includes(it.name) ? `${it.name} unique` : it.name)),
   ];
+  for (const key of table?.keys ?? []) {
+    const entry = `${key.kind} (${key.columns.join(", ")})`;
+    const isSeparate = key.kind === "index" || (key.kind === "unique" && key.columns.length > 1);
+    if (isSeparate && !line.includes(entry) && !line.includes(`${key.columns.join()} index`))
+      entries.push(entry);
+  }
   return writeTable(text, table?.ownPlace, `${name}(${entries.join(", ")})`)?.text ?? text;
 }
 

@@ -1,4 +1,5 @@
 import type { Blueprint, Route } from "../../../calculate/blueprint.ts";
+import { placementOf } from "../../../calculate/placement-of.ts";
 import { type Box, type Hop, isDurableWrite, stepOf } from "../../../design/design.ts";
 import { withEdits } from "../../../design/open-question.ts";
 import { dataLine, OTHER_DATA } from "../../../design/own-names.ts";
@@ -11,6 +12,7 @@ import {
   setFenceBody,
 } from "../../../sheet/edit/edit-lines.ts";
 import { diagramAt, findBox, readBoard } from "../../../sheet/edit/read-board.ts";
+import type { Lookup } from "../../../task/lookup.ts";
 import { isAboutRequests } from "../../advice/basics.ts";
 import { likeness } from "../../advice/notation/borrowed-steps.ts";
 import type { Failure } from "../../advice/notation/rewrite.ts";
@@ -55,15 +57,42 @@ export function* movedData(failure: Failure, text: string): Generator<string> {
     yield withBoxes(failure, withDataMoved(failure, text, [name], names), names);
 }
 
-/** The sheet in which a store partitions each kind of data as our design does. */
-export function withOurKeys({ blueprint, ours }: Failure, text: string, store: string): string {
-  const clauses = new Set<string>();
-  for (const { name, ownName = name, to } of blueprint.hops) {
-    const { shardKey = "" } = homeOf(ours, name) ?? {};
-    if (to.name === store && name in blueprint.task.data && /^\w+$/.test(shardKey))
-      clauses.add(`${ownName} by ${shardKey}`);
+/** The sheet with a partition key for each table of a store: the column that the user's reads look up, or else ours. */
+export function* partitioned(
+  { blueprint, ours }: Failure,
+  text: string,
+  store: string,
+): Generator<string> {
+  const keysByTable = new Map<string, { column: string; key: string; shardKey: string }>();
+  for (const hop of blueprint.hops) {
+    const table = hop.ownName ?? hop.name;
+    const { shardKey = "" } = homeOf(ours, hop.name) ?? {};
+    const isKeyed = hop.name in blueprint.task.data && /^\w+$/.test(shardKey);
+    if (hop.to.name !== store || !isKeyed || keysByTable.has(table)) continue;
+    const lookup = firstLookup(blueprint, hop.name);
+    const known = [...(lookup?.by ?? []), ...(lookup?.knows ?? [])];
+    const [own = ""] = known;
+    const fitsOurs = known.includes(shardKey) || lookup === (firstLookup(ours, hop.name) ?? lookup);
+    const { shardKeys, entity } = blueprint.data(hop.name);
+    const key = !fitsOurs && own in shardKeys ? own : shardKey;
+    const { columns } = blueprint.design.keys.model.entities.find(({ id }) => id === entity) ?? {};
+    const role = columns?.some(({ name }) => name === key) ? key : own;
+    const column = placementOf(blueprint, hop)?.roles.get(role)?.name ?? key;
+    keysByTable.set(table, { column, key, shardKey });
   }
-  return setBoxCell(text, store, "shard key", [...clauses].join(", "));
+  for (const choice of ["column", "key", "shardKey"] as const) {
+    const clauses = [...keysByTable].map(([table, keys]) => `${table} by ${keys[choice]}`);
+    yield setBoxCell(text, store, "shard key", clauses.join(", "));
+  }
+}
+
+/** The first read by key that a design makes of some data. */
+function firstLookup(blueprint: Blueprint, data: string): Lookup | undefined {
+  return blueprint.task.lookups?.find((lookup) => {
+    const steps = lookup.in.flatMap((id) => blueprint.route(id)?.hops ?? []).map(stepOf);
+    const isMade = [`read ${data}`, lookup.if].every((it) => !it || steps.includes(it));
+    return lookup.data === data && isMade && !steps.includes(lookup.unless ?? "");
+  });
 }
 
 /** The store that has the original of some data. */

@@ -36,7 +36,7 @@ test.for([
       ["read images"],
     ],
     idea: "object storage",
-    kept: /Fan-out->>DB: read followers/,
+    kept: /posts by user_id, followers by followerID[^]*write posts \[key=caller/,
   },
 ])(
   "suggestions lead a first $slug to a pass, in the user's names",

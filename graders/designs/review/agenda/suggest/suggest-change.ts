@@ -1,11 +1,12 @@
 import type { Blueprint } from "../../../calculate/blueprint.ts";
 import type { Choice } from "../../../design/choice.ts";
-import { stepOf } from "../../../design/design.ts";
+import { isAwaited, stepOf } from "../../../design/design.ts";
 import { type OpenQuestion, withEdits } from "../../../design/open-question.ts";
 import { withAttribute } from "../../../sheet/drawing/step-label.ts";
 import { TYPED } from "../../../sheet/edit/dialect.ts";
 import { addBox } from "../../../sheet/edit/edit-boxes.ts";
 import { appendToSection, editAsLf, lineAt } from "../../../sheet/edit/edit-lines.ts";
+import { withoutStaleAnswers } from "../../../sheet/edit/edit-tables.ts";
 import { readSheet } from "../../../sheet/edit/read-board.ts";
 import { columnsOf } from "../../../sheet/line/own-names.ts";
 import { earlyChecks } from "../../advice/early-checks.ts";
@@ -13,7 +14,7 @@ import type { ReportedFinding } from "../../advice/findings.ts";
 import { borrowedSteps } from "../../advice/notation/borrowed-steps.ts";
 import { countOnTrust, rewritesFor } from "../../advice/notation/find-notation.ts";
 import { type Failure, NEW_JOB, type Rewrite, sourceOf } from "../../advice/notation/rewrite.ts";
-import { SAFE_VALUES } from "../../advice/notation/step-rewrites.ts";
+import { patternRewrites, SAFE_VALUES } from "../../advice/notation/step-rewrites.ts";
 import { calculateSheet } from "../../verdict/calculate-sheet.ts";
 import type { DesignVerdict } from "../../verdict/design-verdict.ts";
 import { judgeDesign } from "../../verdict/judge-design.ts";
@@ -21,9 +22,10 @@ import { calculateOurs } from "../../verdict/our-design.ts";
 import type { Subject } from "../../verdict/subject.ts";
 import { isAboutMeaning, type OpenItem } from "../open-items.ts";
 import { blueprintFor } from "../../verdict/blueprint-for.ts";
-import { type Idea, ideaOf } from "./idea-of.ts";
+import type { Technique } from "../../challenges/technique-table.ts";
+import { ideaOf } from "./idea-of.ts";
 import { borrowedParts } from "./borrow-parts.ts";
-import { borrowedRoutes, movedData, withJob, withOurKeys } from "./borrow-routes.ts";
+import { borrowedRoutes, movedData, partitioned, withJob } from "./borrow-routes.ts";
 
 /** A change to the user's own design that settles an item. */
 export interface SuggestedChange {
@@ -32,7 +34,7 @@ export interface SuggestedChange {
   readonly choice?: Choice;
   /** What a larger change takes from our design. */
   readonly borrows?: "store" | "steps";
-  readonly idea?: Idea | undefined;
+  readonly idea?: Technique | undefined;
 }
 
 interface Outcome extends DesignVerdict {
@@ -57,12 +59,16 @@ export function suggestChange(
   const before = outcomeOf(subject, text, item);
   const tried = new Set([text]);
   for (const change of changesFor(subject, text, item)) {
-    const { changedSheet } = change;
+    const changedSheet = withoutStaleAnswers(text, change.changedSheet);
     if (tried.has(changedSheet)) continue;
     tried.add(changedSheet);
     const after = outcomeOf(subject, changedSheet, item);
     if (!settles(item, change, before, after)) continue;
-    const idea = ideaOf(before.blueprint, after.blueprint, item.findings[0]?.topic);
+    const idea = ideaOf(
+      calculateSheet(subject, readSheet(text).worksheet),
+      calculateSheet(subject, readSheet(changedSheet).worksheet),
+      item.findings[0],
+    );
     return { ...change, idea, changedSheet: editAsLf(sheet, () => changedSheet) };
   }
   return undefined;
@@ -79,7 +85,8 @@ function* changesFor(subject: Subject, text: string, item: OpenItem): Generator<
   const failure = finding && { subject, sheet, blueprint, ours, finding, source: sourceOf(sheet) };
   const isAboutKeys = item.kind === "partitionKey" || item.says.rule === "ask-partition-keys";
   if (failure && isAboutKeys)
-    yield { changedSheet: withOurKeys(failure, text, item.place.box ?? "") };
+    for (const changedSheet of partitioned(failure, text, item.place.box ?? ""))
+      yield { changedSheet };
   if (failure && item.kind === "choose" && (by === "phrase" || by === "setting"))
     for (const choice of usualFirst(failure, item.question).slice(0, MAX_TRIES)) {
       const changedSheet = withEdits(text, choice.edits);
@@ -92,6 +99,16 @@ function* changesFor(subject: Subject, text: string, item: OpenItem): Generator<
   if (failure && item.kind === "trace") rewrites = borrowedSteps(failure, item.step);
   else if (failure && finding?.rule === "step-missing") rewrites = borrowedSteps(failure);
   else if (failure && !isWritten) rewrites = rewritesFor(failure);
+  // A cache comes before another partition key, which the other reads may not know.
+  if (failure && finding?.rule === "hot-key-on-one-machine")
+    for (const hop of blueprint.hops)
+      if (
+        hop.verb === "read" &&
+        hop.to.name === finding.params.box &&
+        subject.task.hotKeys.some(({ step }) => step === stepOf(hop))
+      )
+        for (const rewrite of patternRewrites(failure, hop))
+          yield { changedSheet: withKinds(withRewrite(text, rewrite)) };
   let triesLeft = MAX_TRIES;
   for (const rewrite of rewrites) {
     if (triesLeft-- === 0) break;
@@ -171,7 +188,20 @@ function isFailure({ isGate, isQuestion }: ReportedFinding): boolean {
 /** Sorts the answers: what our design does at the same step, then the usual remedies, then the rest. */
 function usualFirst({ blueprint, ours }: Failure, question: OpenQuestion): Choice[] {
   const steps = blueprint.hops.filter(({ line }) => question.lines.includes(line)).map(stepOf);
+  // A stored ID is the same on a retry only if an earlier step has recognized that retry.
+  const needsClientKey = blueprint.routes.some(({ hops }) => {
+    const first = hops.find(
+      (it) => question.lines.includes(it.line) || (it.stated ?? it.attributes)["key"],
+    );
+    return (
+      hops[0]?.from.kind === "client" &&
+      first?.verb === "write" &&
+      isAwaited(first) &&
+      question.lines.includes(first.line)
+    );
+  });
   const rank = ({ answer }: Choice): number => {
+    if (answer === "key=row" && needsClientKey) return 2;
     const [name = "", value = ""] = answer.split("=");
     if (ours.hops.some((it) => steps.includes(stepOf(it)) && it.attributes[name] === value))
       return 0;

@@ -1,0 +1,70 @@
+import type { Route } from "../../calculate/blueprint.ts";
+import type { Calculation } from "../../calculate/calculation.ts";
+import { type Hop, isDurableWrite, isLocal, rootOf, stepOf } from "../../design/design.ts";
+import { techniqueOf } from "../../sheet/drawing/print-phrase.ts";
+import { type Technique, TECHNIQUES } from "./technique-table.ts";
+
+/** A technique, and a step that uses it. */
+export interface TechniqueUsed extends Technique {
+  readonly hop: Hop;
+  readonly route: Route;
+}
+
+/** Every use of a technique in a design, in the order of the table. What kata only assumes does not count. */
+export function techniquesIn(calculation: Calculation): TechniqueUsed[] {
+  const steps = calculation.blueprint.routes.flatMap((route) =>
+    route.hops.map((hop) => ({ hop, route, shows: shownBy(calculation, route, hop) })),
+  );
+  return TECHNIQUES.flatMap((technique) =>
+    steps.flatMap(({ shows, ...step }) => (shows[technique.name] ? { ...technique, ...step } : [])),
+  );
+}
+
+/** By the name of a technique, whether a step has its shape or states it in a phrase. */
+function shownBy(
+  { blueprint, sizes }: Calculation,
+  route: Route,
+  hop: Hop,
+): Record<string, boolean> {
+  const { from, to, verb, name, attributes, stated = attributes } = hop;
+  const { shards = 1, copies = 1 } = sizes.get(to) ?? {};
+  const [isRead, isWrite] = [verb === "read", verb === "write"];
+  const isTimed = hop.everySeconds !== undefined;
+  const isJob = rootOf(hop).everySeconds !== undefined && rootOf(hop).from.kind !== "client";
+  const hasOutbox = route.hops.some((it) => it.name === "outbox" && it.to === from);
+  const isCached = isRead && blueprint.fallbackOf(hop) !== undefined;
+  const isFilled = route.hops.some((it) => it.to === to && stepOf(it) === `write ${name}`);
+  // Fan-out is a choice only where a request can read a prepared list instead of many rows.
+  const count = blueprint.countOf(route, hop);
+  const isCheaper = (way: Route["way"], other: Route["way"], step: string): boolean =>
+    blueprint.value(way[step] ?? other[step] ?? "0") < blueprint.value(other[step] ?? "0");
+  const isList = Object.values(blueprint.task.requests).some(({ ways }) => {
+    const prepared = ways.find((way) => `read ${name}` in way) ?? {};
+    const onDemand = ways.find((way) => !(`read ${name}` in way)) ?? {};
+    return Object.keys(prepared).some((step) => isCheaper(prepared, onDemand, step));
+  });
+  const hasShorterWay = (route.task?.ways ?? []).some((way) =>
+    isCheaper(way, route.way, stepOf(hop)),
+  );
+  const shows: Record<string, boolean> = {
+    CDN: to.kind === "cdn" && !isWrite,
+    "hybrid fan-out": isWrite && isList && Object.values(stated).includes("pull"),
+    "fan-out on write": isWrite && isList && count > 1,
+    "fan-out on read": isRead && hasShorterWay,
+    "transactional outbox": isWrite && name === "outbox" && !hop.isDelete,
+    "change data capture": from === hop.outboxOf && !hasOutbox && !isTimed,
+    "recovery job": isJob && isRead && attributes["state"] === "pending",
+    "persistent connection": verb === "hold" && from.kind === "client",
+    "object storage": to.kind === "object",
+    "message queue": verb === "send" && to.kind === "queue",
+    "local cache": isCached && isLocal(hop),
+    "cache-aside": isCached && isFilled && to.kind === "cache",
+    batching: isWrite && isTimed && !isJob && hop.parent !== undefined,
+    "background job": isJob,
+    sharding: shards > 1 && blueprint.design.partitions.get(to)?.byData.has(name) === true,
+    replication: copies > 1 && isDurableWrite(hop),
+  };
+  for (const [attribute, value] of Object.entries(stated))
+    shows[techniqueOf(attribute, value) ?? ""] = true;
+  return shows;
+}
