@@ -41,6 +41,8 @@ export function Readings({ diagram, listsAllNames, onEditStep, children }: Props
       .split("\n")
       .flatMap((text, at) => (isAnswerLine(text) ? { text, line: line + at } : []));
   });
+  const operationLabel = (id: string): string =>
+    subject.system.operations.find((it) => it.id === id)?.label ?? id;
   const correct = (name: string, data: string): void => {
     const text = setDataMeaning(sheet.text, name, data);
     sheet.edit(() => text);
@@ -105,7 +107,7 @@ export function Readings({ diagram, listsAllNames, onEditStep, children }: Props
       })}
       {answers.map(({ text, line }) => (
         <li key={line}>
-          <span>You answered: {text.replace(/^\W+/, "")}</span>
+          <span>You answered: {text.replace(/^\W+/, "").replace(/^\w+(?=:)/, operationLabel)}</span>
           <button
             type="button"
             onClick={() => sheet.edit((old) => withEdits(old, [{ line, text: "" }]))}
