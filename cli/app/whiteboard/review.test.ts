@@ -2,7 +2,7 @@
 import { fireEvent, screen } from "@testing-library/react";
 import { expect, test } from "vitest";
 import { setBoxCell } from "../../../graders/designs/sheet/edit/edit-boxes.ts";
-import { click, fill, pageOf, renderBoard } from "./fixtures/render-board.tsx";
+import { click, fill, pageOf, press, renderBoard } from "./fixtures/render-board.tsx";
 import {
   choose,
   openChallenge,
@@ -50,6 +50,10 @@ test("confirming the assumption fails the challenge, and words do not undo that"
   fill(/^How does your design/, "It is <!-- rare.\n## Boxes");
   click("Save");
   expect(text()).toContain("explain twoRiders: It is <! -- rare. ## Boxes\n");
+  click("Change this step");
+  fill(/^Step$/, "dispatchers sort it out");
+  click("No phrase fits", "Save");
+  expect(text()).toContain("## Boxes dispatchers sort it out\n");
   expect(openChallenge()).toEqual([RACE, "Failed"]);
 });
 
@@ -66,6 +70,28 @@ test("the line that help shows passes the challenge, and Defend comes back to it
   expect(textOf(".defense")).not.toContain("two owners");
   click("Show a model answer");
   expect(textOf(".defense")).toContain("two owners");
+  click("Next", "Review", "Defend");
+  expect(textOf(".defense h3")).toBe(question);
+});
+
+test("undo takes back a fix, but not the record of help", () => {
+  const text = renderReview("uber", SILENT);
+  click("I don’t know", "Say it");
+  typeStep("write assignments with a lock");
+  click("Undo", "Undo");
+  expect(text().match(/^help \w+$/gm)).toEqual(["help twoRiders"]);
+  expect(text()).toContain("write assignments\n");
+});
+
+test("the editor stays at its step when the lines above shift", () => {
+  const text = renderReview("uber", SILENT);
+  click("Say it");
+  fill(/^Step$/, "write assignments with a lock");
+  click(/^Add a box/);
+  fireEvent.change(document.activeElement!, { target: { value: "Spare cache" } });
+  press("Enter");
+  expect(text()).not.toBe(SILENT);
+  expect(screen.getByLabelText<HTMLInputElement>("Step").value).toContain("with a lock");
 });
 
 test("a dispute is stored, earns nothing, and can be withdrawn", () => {

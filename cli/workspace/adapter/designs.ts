@@ -43,7 +43,9 @@ export function localDesigns(ctx: LocalContext): DesignsApi {
     open: checked(Wanted, async ({ system: slug, audience }) => {
       const { defaultSheet } = await import("../designs/default-sheet.ts");
       const system = await openSystem(ctx.cwd, slug);
-      const sheet = await defaultSheet(ctx, system, audience);
+      const { groupAsksTicks } = await import("../group/group-asks-ticks.ts");
+      const kind = audience === "candidate" && groupAsksTicks(ctx) ? "round" : audience;
+      const sheet = await defaultSheet(ctx, system, kind);
       return pageData(system, audience === "round" ? "candidate" : audience, sheet);
     }),
     hasTried: checked(OfSystem, async ({ system }) => {

@@ -7,7 +7,6 @@ import {
   useRef,
 } from "react";
 import { classNames } from "../../../ui/parts/class-names.ts";
-import type { Area } from "../layout/area.ts";
 import { type Place, useScreenAreas } from "./place.ts";
 import { positionCard } from "./position-card.ts";
 import { TOP_BAR_PX } from "./use-fit.ts";
@@ -20,8 +19,8 @@ interface Props extends Omit<ComponentProps<"section">, "ref"> {
 }
 
 /**
- * A card that points at a place of the board, and follows it. It keeps clear of the boxes, the pins, the dock, and the cards
- * before it. It must be a child of `Canvas`, with no positioned element between them. On a phone, it lies along the bottom.
+ * A card that points at a place of the board, and follows it. It keeps clear of the boxes and the dock.
+ * It must be a child of `Canvas`, with no positioned element between them. On a phone, it lies along the bottom.
  */
 export function Anchored({ at, className, ...props }: Props): ReactElement {
   const ref = useRef<HTMLElement>(null);
@@ -38,9 +37,8 @@ export function Anchored({ at, className, ...props }: Props): ReactElement {
       height: bottom - TOP_BAR_PX - EDGE_PX,
     };
     card.style.setProperty("--room", `${bounds.height}px`);
-    const all = [...canvas.querySelectorAll<HTMLElement>(".anchored")];
-    const marks = all.slice(0, all.indexOf(card)).map(areaOf);
-    const { x, y, tip, line } = positionCard(areaOf(card), area, { bounds, boxes, marks });
+    const size = { width: card.offsetWidth, height: card.offsetHeight };
+    const { x, y, tip, line } = positionCard(size, area, { bounds, boxes });
     const [start, end] = line ?? [
       { x, y },
       { x, y },
@@ -71,8 +69,4 @@ export function Anchored({ at, className, ...props }: Props): ReactElement {
       <div>{children}</div>
     </section>
   );
-}
-
-function areaOf({ offsetLeft, offsetTop, offsetWidth, offsetHeight }: HTMLElement): Area {
-  return { x: offsetLeft, y: offsetTop, width: offsetWidth, height: offsetHeight };
 }

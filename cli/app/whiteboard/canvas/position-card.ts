@@ -14,7 +14,7 @@ const GAP_PX = 18;
 const MARGIN_PX = 4;
 /** The tip stays clear of the card's round corners. */
 const CORNER_PX = 28;
-/** The cost of covering the anchor, a pin or another card, relative to covering a box. */
+/** The cost of covering the anchor, relative to covering a box. */
 const CLASH_WEIGHT = 40;
 /** Fixed cost of moving a card away from its anchor. All costs are in square pixels of covered boxes. */
 const LINE_COST = 600;
@@ -27,8 +27,6 @@ interface Surroundings {
   /** The card stays within this. */
   readonly bounds: Area;
   readonly boxes: readonly Area[];
-  /** The pins, and the other cards. */
-  readonly marks: readonly Area[];
 }
 
 /**
@@ -38,10 +36,9 @@ interface Surroundings {
 export function positionCard(
   card: Size,
   place: Area | undefined,
-  around: Surroundings,
+  { bounds, boxes }: Surroundings,
 ): CardPosition {
-  const { bounds, boxes } = around;
-  const marks = place ? [...around.marks, grown(place, GAP_PX / 2)] : around.marks;
+  const marks = place ? [grown(place, GAP_PX / 2)] : [];
   const costAt = (area: Area): number => covered(area, boxes) + CLASH_WEIGHT * covered(area, marks);
   const areaAt = ({ x, y }: Point): Area => ({
     x: clamp(x, bounds.x, bounds.x + bounds.width - card.width),

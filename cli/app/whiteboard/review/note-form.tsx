@@ -29,7 +29,7 @@ interface Props {
 export function NoteForm({ kind, challenge, draft, onDone }: Props): ReactElement {
   const { sheet } = useWhiteboard();
   const saved = kind === "explain" ? challenge.explanation : challenge.dispute;
-  const [typed, setTyped] = useState(saved ?? draft ?? "");
+  const [typed, setTyped] = useState([saved, draft].filter(Boolean).join(" "));
   // A note is one line of Markdown, in which `<!--` would hide the rest of the sheet.
   const words = typed.replace(/\s+/g, " ").replaceAll("<!--", "<! --").trim();
   const write = (note: string): void => {

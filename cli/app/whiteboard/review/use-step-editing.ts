@@ -26,6 +26,9 @@ interface Focus {
   readonly editedLine?: number | undefined;
 }
 
+/** Unlike a step's line, this stays valid when a new box or an undo shifts the sheet's lines. */
+type StepPosition = { readonly id: string | undefined; readonly index: number };
+
 const ASSUMED: Readonly<Record<string, string>> = {
   guard: "assumed: plain write",
   key: "assumed: no key",
@@ -39,17 +42,21 @@ export function useStepEditing({ item, guide, goodLine, editedLine }: Focus): St
   const whiteboard = useWhiteboard();
   const { board } = whiteboard;
   const own = item ? requestOf(whiteboard, item, guide) : diagramAt(board, goodLine ?? 0)?.id;
-  const [editing, setEditing] = useState<StepEditing["editing"]>(editedLine);
+  const [editing, setEditing] = useState<StepEditing["editing"] | StepPosition>(editedLine);
   const [picked, setPicked] = useState({ own, id: diagramAt(board, editedLine ?? 0)?.id });
   const fallback =
     item?.failure && item.findings[0]?.part === undefined ? guide?.requests[0] : undefined;
   const id = (picked.own === own ? picked.id : undefined) ?? own ?? fallback;
   const diagram = board.diagrams.find((it) => it.id === id);
+  if (typeof editing === "number")
+    setEditing({ id, index: diagram?.steps.findIndex(({ line }) => line === editing) ?? -1 });
+  const lineAt = (step: StepPosition): number | undefined =>
+    step.id === id ? diagram?.steps[step.index]?.line : undefined;
   const marks: StepMark[] = item ? marksOf(item) : [{ line: goodLine ?? 0, tone: "good" }];
   return {
     diagram,
     marks: marks.filter((mark) => diagram?.steps.some(({ line }) => line === mark.line)),
-    editing: diagram && editing,
+    editing: typeof editing === "object" ? lineAt(editing) : diagram && editing,
     edit(line) {
       if (typeof line === "number") setPicked({ own, id: diagramAt(board, line)?.id });
       setEditing(line);

@@ -26,12 +26,10 @@ import {
 } from "../../../../graders/designs/index.ts";
 
 export interface Run {
-  /** The grade. `report.reached` is false while `awaitsIncidents` is true. */
+  /** The grade. `report.reached` is false while the verdict depends on skipped incidents. */
   readonly report: WorksheetReport;
   /** Whether the problem has incidents, in any edition, that were not simulated, as after an edit. */
   readonly hasSkippedIncidents: boolean;
-  /** Whether the verdict on the design now depends on those incidents alone. */
-  readonly awaitsIncidents: boolean;
   /** Undefined for a sheet with one drawn diagram. */
   readonly calculation: Calculation | undefined;
   readonly findings: readonly ReportedFinding[];
@@ -52,7 +50,6 @@ export function runSheet(
     return {
       report,
       hasSkippedIncidents: false,
-      awaitsIncidents: false,
       calculation: undefined,
       findings: [],
       adviseOnEdition: () => null,
@@ -65,7 +62,6 @@ export function runSheet(
   return {
     report: awaitsIncidents ? { ...report, reached: false } : report,
     hasSkippedIncidents: skips(subject.system.design),
-    awaitsIncidents,
     calculation,
     findings: findingsOf(report.design, calculation, subject.format),
     adviseOnEdition: () => adviseOnEdition(definition, sheet, report, options),

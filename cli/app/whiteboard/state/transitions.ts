@@ -19,6 +19,7 @@ export const TRANSITIONS = {
     box: undefined,
     step: undefined,
     challenge: undefined,
+    followUp: undefined,
     isHintShown: false,
   }),
   showFollowUp: (followUp: number): UiChange => ({ stage: "defend", box: undefined, followUp }),

@@ -1,5 +1,6 @@
 import { useCallback, useRef, useState } from "react";
 import { readBoard } from "../../../../graders/designs/index.ts";
+import { withChallengeNote } from "../../../../graders/worksheets/index.ts";
 import { useStableCallback } from "../../controls/use-stable-callback.ts";
 import { type BoxIds, identifyBoxes } from "../text/box-ids.ts";
 import { type History, record, redo, startHistory, undo } from "../text/history.ts";
@@ -45,7 +46,7 @@ export function useSheet(initial: string, onChange?: (text: string) => void): Sh
     ...history.present,
     edit,
     latestBoxIds,
-    undo: history.past.length === 0 ? undefined : () => setHistory(undo(latest.current)),
+    undo: history.past.length === 0 ? undefined : () => setHistory(undoExceptHelp(latest.current)),
     redo: history.future.length === 0 ? undefined : () => setHistory(redo(latest.current)),
     open(text) {
       setHistory(historyOf(text));
@@ -53,6 +54,15 @@ export function useSheet(initial: string, onChange?: (text: string) => void): Sh
     },
     openCount,
   };
+}
+
+/** Help that the user has seen stays on record. */
+function undoExceptHelp(history: History<Revision>): History<Revision> {
+  const undone = undo(history);
+  let { text } = undone.present;
+  for (const note of history.present.text.match(/^help [\w-]+$/gm) ?? [])
+    if (!text.split(/\r?\n/).includes(note)) text = withChallengeNote(text, note);
+  return { ...undone, present: { ...undone.present, text } };
 }
 
 function historyOf(text: string): History<Revision> {
