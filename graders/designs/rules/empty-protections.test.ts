@@ -11,6 +11,24 @@ const charge = (jobKey: string): Edit[] => [
   ["call [key=row, timeout", "call [key=by:bookingID, timeout"],
   ["call [key=row]", `call [key=by:${jobKey}]`],
 ];
+const refund = (key: string): Edit => [
+  "row, timeout=30s] refund",
+  `by:${key}, timeout=30s] refund`,
+];
+const lock = (holder: string): Edit[] => [
+  [
+    "write seats [guard=state] held",
+    "write reservations [guard=unique, ttl=10m] + read seats [] held",
+  ],
+  ["- seats(", `- reservations(eventID pk, seatID pk, ${holder})\n- seats(`],
+];
+const pull = (ttl: string): Edit[] => [
+  ["Feed cache: read celebrityTweets", "Tweet cache: read tweets"],
+  [
+    "Feed service-)Tweet cache: write tweets",
+    `Feed service-)Tweet cache: write tweets [ttl=${ttl}]`,
+  ],
+];
 const FAN_OUT_TO_ALL: Edit[] = [
   ["alt [] the author is a celebrity", "par"],
   ["else [] everybody else", "and"],
@@ -54,6 +72,13 @@ test.for<[title: string, slug: string, edits: Edit[], challenge: string, state: 
   ],
   ["a job with the request's key", "ticket-booking", charge("bookingID"), "payment", "passed"],
   ["a job with another key", "ticket-booking", charge("idempotencyKey"), "payment", "failed"],
+  [
+    "a job that refunds",
+    "ticket-booking",
+    [...charge("refundID"), ["- bookings(", "- bookings(refundID unique, "]],
+    "payment",
+    "passed",
+  ],
   ["a salt that varies", "live-comments", [salt("userID")], "oneStream", "passed"],
   ["the hot key as its salt", "live-comments", [salt("stream_id")], "oneStream", "failed"],
   ["a full hold", "ticket-booking", [hold("10m")], "holdEnds", "passed"],
@@ -151,6 +176,36 @@ test.for<[title: string, slug: string, edits: Edit[], challenge: string, state: 
     ],
     "trending",
     "on-your-word",
+  ],
+  ["a refund under its own ID", "payments", [refund("refundID")], "twoRefunds", "passed"],
+  ["a refund under its payment's ID", "payments", [refund("paymentID")], "twoRefunds", "failed"],
+  [
+    "a message that expires",
+    "whatsapp",
+    [["id=counter,", "id=counter, ttl=1h,"]],
+    "offline",
+    "failed",
+  ],
+  ["a lock on a seat", "ticket-booking", lock("userID"), "sameSeat", "passed"],
+  ["a lock for each fan", "ticket-booking", lock("userID pk"), "sameSeat", "failed"],
+  ["a pull from a fresh cache", "twitter", pull("20s"), "followers", "passed"],
+  ["a pull from a stale cache", "twitter", pull("10m"), "followers", "failed"],
+  [
+    "a file as the earlier row",
+    "twitter",
+    [["Tweets DB: write attempts [key=caller]", "Media store: write media []"]],
+    "sentTwice",
+    "failed",
+  ],
+  [
+    "a campaign that starts at the codes' queue",
+    "notification-service",
+    [
+      ["Campaign runner->>Campaign queue: send [] the next recipients", ""],
+      ["Campaign queue-)", "Urgent queue-)"],
+    ],
+    "loginCode",
+    "failed",
   ],
 ])("%s", ([, slug, edits, challenge, state]) => {
   const { design } = gradeEdited(slug, { edits }, { edition: 4 });

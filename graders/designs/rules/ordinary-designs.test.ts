@@ -1,5 +1,9 @@
 import { expect, test } from "vitest";
-import { gradeChanged, gradeEdited } from "../../fixtures/design-sheet.ts";
+import { editedSheet, gradeChanged, gradeEdited } from "../../fixtures/design-sheet.ts";
+import { gradeWorksheet } from "../../worksheets/grade-worksheet.ts";
+import { leftToDo } from "../review/advice/left-to-do.ts";
+import { findingsOf } from "../review/advice/findings.ts";
+import { calculateSheet } from "../review/verdict/calculate-sheet.ts";
 
 /** The challenges that do not pass, in a ride-hailing design that sends its offers through a provider. */
 function openChallenges({ column = "status", provider = "APNs", paymentKey = "trip_id" }) {
@@ -51,6 +55,48 @@ test("only a push provider reaches a phone without a connection", () => {
 test("an upsert under the ID of an earlier row happens once", () => {
   expect(openChallenges({})).not.toContain("sentTwice");
   expect(openChallenges({ paymentKey: "trip_id, id" })).toContain("sentTwice");
+});
+
+test.for([
+  ["", ["split-commit"]],
+  [", with a TTL of 30s", []],
+] as const)("a job that is updated before its run exists%s", ([lease, rules]) => {
+  const dispatch = `loop every 1s
+    Dispatcher->>Jobs DB: read jobs with status pending
+    Dispatcher->>Jobs DB: update jobs only if status is unchanged${lease}
+    Dispatcher->>Jobs DB: write runs [id=natural, guard=unique, mode=insert, state=pending, commit=separate]
+    end
+    Jobs DB-)Run queue: relay`;
+  const jobs = `loop every 10s
+    Sweeper->>Jobs DB: read runs with status pending
+    Sweeper->>Jobs DB: update runs only if status is unchanged
+    Jobs DB-)Run queue: relay
+    end`;
+  const { checks } = gradeChanged(
+    "job-scheduler",
+    { requests: { dispatch }, jobs },
+    { edition: 4 },
+  ).design!;
+  expect(checks.find(({ id }) => id === "crash")!.faults.map(({ rule }) => rule)).toEqual(rules);
+});
+
+test("a booking need not send its price", () => {
+  const edits: [string, string][] = [[", quotedTotal}", "}"]];
+  expect(gradeEdited("hotel-booking", { edits }, { edition: 4 }).reached).toBe(true);
+});
+
+test("a question that costs only points comes after what blocks the pass", () => {
+  const edits: [string, string][] = [
+    ["[guard=state] + write bids", "[guard=unique, mode=overwrite] + write bids"],
+  ];
+  const { subject, sheet: stated } = editedSheet("online-auction", { edits }, 4);
+  const boxes = stated.design.boxes.filter(({ text }) => !text.startsWith("policy:"));
+  const sheet = { ...stated, design: { ...stated.design, boxes } };
+  const report = gradeWorksheet(subject.system, sheet, { hints: false, threshold: 60, edition: 4 });
+  const calculation = calculateSheet(subject, sheet);
+  const findings = findingsOf(report.design!, calculation, subject.format);
+  const toDo = leftToDo(report, calculation.blueprint, findings);
+  expect(toDo.slice(-2).map(({ says }) => says.rule)).toEqual(["ask-id-source", "ask-policy"]);
 });
 
 test("an optional incident costs only a challenge about the request that it strikes", () => {

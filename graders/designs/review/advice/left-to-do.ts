@@ -59,6 +59,13 @@ export function leftToDo(
       },
   ];
   const needed = distinctItems(items.filter((it) => it !== false));
+  const faults = design.checks.flatMap((check) => check.faults);
+  const costsOnlyPoints = ({ kind, says }: ToDo): boolean => {
+    const sources = faults.filter(({ rule }) => rule === says.rule);
+    return kind === "answer" && sources.length > 0 && !sources.some(({ isGate }) => isGate);
+  };
+  if (isInForce({ sinceEdition: 4 }, blueprint.edition))
+    needed.sort((a, b) => Number(costsOnlyPoints(a)) - Number(costsOnlyPoints(b)));
   return needed.length > 0 ? needed : waysToMorePoints(report, findings);
 }
 

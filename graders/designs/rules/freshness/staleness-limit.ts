@@ -7,7 +7,7 @@ import type { Entity } from "../../task/system.ts";
 import { lastWord } from "../../text/names.ts";
 import { namesBypass } from "../flow/bypasses.ts";
 import { tablesOf } from "../tables/stored-tables.ts";
-import { timerSeconds } from "./timer-delays.ts";
+import { timerSeconds, ttlSecondsOf } from "./timer-delays.ts";
 
 /**
  * How stale the data that a request reads may be. The author's own data has a limit if it lists the rows that another
@@ -17,7 +17,8 @@ import { timerSeconds } from "./timer-delays.ts";
 export function stalenessLimit(blueprint: Blueprint, reader: Route, data: string): Stored["fresh"] {
   const { isListed, fresh } = blueprint.data(data);
   if (!isInForce(TIMED_WORK, blueprint.edition)) return fresh;
-  if (isListed) return readLimit(blueprint, reader, data) ?? fresh;
+  if (isListed)
+    return readLimit(blueprint, reader, data) ?? fresh ?? pullLimit(blueprint, reader, data);
   const bypass = blueprint.task.dataFlow?.bypasses?.find((it) => namesBypass(blueprint, data, it));
   if (bypass !== undefined && isWrittenLater(blueprint, data))
     return stalenessLimit(blueprint, reader, bypass.data);
@@ -47,6 +48,24 @@ function readLimit(blueprint: Blueprint, { request, hops }: Route, data: string)
   const holdsFinal = (read: Hop): boolean => hops.some((it) => it.to === read.to && isFinal(it));
   if (caches.length > 0 && (hops.some(asksSource) || caches.every(holdsFinal))) return undefined;
   return { after, unless: [], isVital: false, isVersioned: !fresh, ...fresh, within: limit.within };
+}
+
+/** The fan-out's limit, if a reader pulls the newest rows instead, and has only a cache with longer TTLs to find them in. */
+function pullLimit(blueprint: Blueprint, { hops, task }: Route, data: string): Stored["fresh"] {
+  const fanOut = blueprint.task.dataFlow?.bypasses?.find(({ of }) => of === data)?.data ?? "";
+  const { fresh } = blueprint.data(fanOut);
+  if (fresh === undefined || !task?.ways.some((way) => `read ${fanOut}` in way)) return undefined;
+  const reads = hops.filter(({ verb, branch }) => verb === "read" && branch === "always");
+  const pulls = reads.filter(({ name }) => name === data);
+  const lists = reads.filter(({ name }) => name === fanOut || !blueprint.data(name).isListed);
+  // Each list of IDs explains one read, which fetches rows by ID and cannot hide a new row.
+  if (pulls.length <= lists.length) return undefined;
+  const isSlow = (read: Hop): boolean => {
+    const steps = hops.filter((it) => it.to === read.to && it.name === data && it.attributes.ttl);
+    const isLong = steps.every((it) => ttlSecondsOf(it) > blueprint.value(fresh.within));
+    return isCacheRead(read) && !blueprint.isFilled(read) && steps.length > 0 && isLong;
+  };
+  return pulls.every(isSlow) ? fresh : undefined;
 }
 
 function isWrittenLater({ hops }: Blueprint, data: string): boolean {

@@ -3,6 +3,7 @@ import { spreadOf } from "../../calculate/shard-key.ts";
 import { isAlternative } from "../../design/branches.ts";
 import {
   ancestorsOf,
+  type Box,
   capacityOf,
   consumerOf,
   type Hop,
@@ -15,6 +16,7 @@ import {
   stepOf,
 } from "../../design/design.ts";
 import type { Condition, StepCondition } from "../../task/condition.ts";
+import { isInForce } from "../../task/editions/editions.ts";
 import { isAmongKinds } from "../../task/capacities.ts";
 import { hasFact } from "../../task/products.ts";
 import { possibleApprovals } from "./approvals.ts";
@@ -150,6 +152,7 @@ export function hasLayout(blueprint: Blueprint, condition: Condition): boolean {
   if (!("noSharedQueue" in condition)) return false;
   return !shareQueue(
     condition.noSharedQueue.map((id) => upToProvider(blueprint.route(id)?.hops ?? [])),
+    isInForce({ sinceEdition: 4 }, blueprint.edition),
   );
 }
 
@@ -158,10 +161,15 @@ function upToProvider(hops: readonly Hop[]): Hop[] {
   return hops.filter((_, at) => !hops.slice(0, at).some(({ verb }) => verb === "call"));
 }
 
-/** Whether the steps of two requests usually send to the same queue. */
-export function shareQueue(requests: readonly (readonly Hop[])[]): boolean {
+/** Whether the steps of two requests usually send to the same queue, or with `countsDeliveries` also consume from it. */
+export function shareQueue(
+  requests: readonly (readonly Hop[])[],
+  countsDeliveries: boolean = false,
+): boolean {
+  const queueOf = ({ verb, from, to }: Hop): Box | [] =>
+    verb === "send" ? to : countsDeliveries && from.kind === "queue" ? from : [];
   const [mine = [], theirs = []] = requests.map((hops) =>
-    hops.filter(({ verb, branch }) => verb === "send" && branch !== "rare").map(({ to }) => to),
+    hops.filter(({ branch }) => branch !== "rare").flatMap(queueOf),
   );
   return mine.some((queue) => theirs.includes(queue));
 }

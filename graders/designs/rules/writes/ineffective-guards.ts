@@ -2,12 +2,14 @@ import type { Blueprint, Route } from "../../calculate/blueprint.ts";
 import { type Hop, isDurableWrite, isLocal, stepOf } from "../../design/design.ts";
 import { isSameKey } from "../../design/is-same-key.ts";
 import { hasOneOwner, keyIn, routeOf } from "../../design/routes.ts";
+import { normalizeName } from "../../text/names.ts";
 import { type Finding, gate } from "../check.ts";
 import { isGuarded } from "../steps/guards.ts";
 import { approachOf, routeTo } from "../steps/owners.ts";
 import { isDatabase } from "../tables/keyed-reads.ts";
-import { rivalColumn } from "../tables/rival-keys.ts";
+import { CLAIMANT, rivalColumn } from "../tables/rival-keys.ts";
 import { stepTableOf } from "../tables/step-columns.ts";
+import { type TableColumn, uniqueKeys } from "../tables/unique-keys.ts";
 import { decidesRace } from "./unique-upserts.ts";
 
 /** Finds guards that two rivals both pass: a misrouted single writer, a key that is too wide, or a lock around a stale read. */
@@ -70,14 +72,31 @@ function isKeyOf(blueprint: Blueprint, data: string, key: string): boolean {
   return names.some((it) => isSameKey(it, key));
 }
 
-function wideUniqueKey(blueprint: Blueprint, { hops }: Route, write: Hop): Finding[] {
+function wideUniqueKey(blueprint: Blueprint, route: Route, write: Hop): Finding[] {
+  const { hops } = route;
   const isOnlyGuard = hops.every((it) => it.line > write.line || it === write || !isGuarded(it));
-  if (write.attributes.guard !== "unique" || !isDatabase(write) || !isOnlyGuard) return [];
-  const { entity = "" } = blueprint.data(write.name);
-  const found = rivalColumn(blueprint, entity);
-  if (found === undefined) return [];
-  const params = { ...found, entity, step: stepOf(write) };
+  if (write.attributes.guard !== "unique" || !isOnlyGuard) return [];
+  const { entity } = blueprint.data(write.name);
+  const found =
+    entity === undefined
+      ? claimantInKey(blueprint, route, write)
+      : isDatabase(write) && rivalColumn(blueprint, entity);
+  if (!found) return [];
+  const params = { ...found, entity: entity ?? write.name, step: stepOf(write) };
   return [gate({ rule: "no-key-refuses-duplicate", params }, write)];
+}
+
+/** The column that names a lock's holder, if it is part of the only key of the request's only guard. */
+function claimantInKey(blueprint: Blueprint, route: Route, write: Hop): TableColumn | undefined {
+  const table = stepTableOf(blueprint, write)?.table;
+  if (table === undefined || !route.task?.contested.includes(write.name)) return undefined;
+  const [key, ...others] = uniqueKeys(table);
+  if (key === undefined || key.columns.length < 2 || others.length > 0) return undefined;
+  if (route.hops.some((it) => it !== write && isGuarded(it))) return undefined;
+  const column = key.columns.find(
+    (it) => CLAIMANT.test(normalizeName(it)) && !isKeyOf(blueprint, write.name, it),
+  );
+  return column === undefined ? undefined : { table: table.name, column };
 }
 
 /** The read on which a lock's holder or a single writer decides, if that read gets a copy that may lack the last write. */

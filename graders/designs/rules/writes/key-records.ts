@@ -21,7 +21,9 @@ export function brokenKeyRecord(
   );
   const records = earlier.filter((it) => isRecordOfKeys(it) || it.attributes.key !== undefined);
   const causes = records.map((record) => faultOf(blueprint, record, effect));
-  if (key === "row" && earlier.every((it) => isOneMessage(it, effect))) causes.push("no-record");
+  const holdsNoId = (it: Hop): boolean =>
+    isOneMessage(it, effect) || blueprint.data(it.name).isFile;
+  if (key === "row" && earlier.every(holdsNoId)) causes.push("no-record");
   const [cause] = causes;
   if (cause === undefined || causes.includes(undefined)) return [];
   const params = { request, data: effect.name, cause };

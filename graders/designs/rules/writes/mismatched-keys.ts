@@ -2,6 +2,7 @@ import type { Blueprint, Route } from "../../calculate/blueprint.ts";
 import { type Hop, stepOf } from "../../design/design.ts";
 import { purposeOf } from "../../text/field-purpose.ts";
 import { isSameName } from "../../text/names.ts";
+import { uniqueKeys } from "../tables/unique-keys.ts";
 
 /** The request whose call a recovery job repeats under another idempotency key, if there is one. */
 export function requestWithOtherKey(
@@ -13,6 +14,7 @@ export function requestWithOtherKey(
     hops.filter((it) => stepOf(it) === stepOf(call) && it.attributes.key !== "query");
   // A job's later calls may be other operations, such as a refund.
   if (job.request !== undefined || callsIn(job)[0] !== call) return undefined;
+  if (/refund|void|cancel/i.test(call.keyName ?? "")) return undefined;
   const isReadByJob = ({ verb, name }: Hop): boolean =>
     verb === "write" && job.hops.some((it) => stepOf(it) === `read ${name}`);
   const recovered = routes.filter(
@@ -22,6 +24,26 @@ export function requestWithOtherKey(
     callsIn(it).some((first) => mayShareKey(it, first, call)),
   );
   return mayMatch ? undefined : recovered[0]?.request;
+}
+
+/** The data whose rows each need a call of their own, if several of those rows share the call's idempotency key. */
+export function dataSharingKey(
+  blueprint: Blueprint,
+  { task }: Route,
+  call: Hop,
+): string | undefined {
+  const { placements } = blueprint.design.keys.model;
+  for (const [data, step] of Object.entries(task?.doneAfter ?? {})) {
+    const [main] = placements.get(blueprint.data(data).entity ?? "") ?? [];
+    if (main === undefined || step !== stepOf(call)) continue;
+    const shared = Object.keys(main.entity.mayRepeat ?? {}).flatMap(
+      (it) => main.roles.get(it) ?? [],
+    );
+    const column = shared.find(({ name }) => isSameName(name, call.keyName ?? ""));
+    if (column && !uniqueKeys(main.table).some((it) => it.columns.join() === column.name))
+      return data;
+  }
+  return undefined;
 }
 
 function mayShareKey({ hops }: Route, first: Hop, { keyName = "id" }: Hop): boolean {

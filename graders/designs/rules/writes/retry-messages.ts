@@ -96,6 +96,17 @@ export const RETRY_MESSAGES = {
     }),
     examples: [{ operation: "Post a tweet" }],
   }),
+  "idempotency-key-shared": defineMessage({
+    skill: "retries",
+    word: (p: { data: string; box: string; key: string }): Message => ({
+      what: `Two rows of \`${p.data}\` can have the same \`${p.key}\`, which is the idempotency key of the call to ${p.box}.`,
+      why: `${p.box} takes the second call for a retry, and ignores it.`,
+      hint: "Use the row's own ID as the idempotency key.",
+      lesson: "retries",
+    }),
+    headline: (p) => [`${p.box} ignores a call`, "A new request looks like a retry."],
+    examples: [{ data: "refunds", box: "Bank", key: "payment_id" }],
+  }),
   "called-twice": defineMessage({
     skill: "retries",
     word: (p: {

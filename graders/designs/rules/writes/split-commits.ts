@@ -1,6 +1,6 @@
 import type { Blueprint, Route } from "../../calculate/blueprint.ts";
 import { isAfterFailure, isAlternative } from "../../design/branches.ts";
-import { type Hop, isDurableWrite } from "../../design/design.ts";
+import { type Hop, isDurableWrite, stepOf } from "../../design/design.ts";
 import { isCoveredByResend, isResentFromMemory } from "../../design/resends.ts";
 import { commitTogether } from "../../design/retry-keys.ts";
 import { inNotation, type Message } from "../../text/message.ts";
@@ -53,6 +53,13 @@ function isRepaired(blueprint: Blueprint, route: Route, first: Hop, second: Hop)
   const { design, routes } = blueprint;
   const { guard, key, ttl = "forever", state } = first.attributes;
   if (ttl !== "forever" && blueprint.data(first.name).loss === "harmless") return true;
+  // A poller finds a row again that it has only leased.
+  const isLease =
+    ttl !== "forever" ||
+    state === "pending" ||
+    route.hops.some((it) => stepOf(it) === stepOf(first) && it.line > second.line);
+  const polls = route.task?.isInternal === true && `read ${first.name}` in route.way;
+  if (polls && isLease) return true;
   // Without a key, a retry fails the check that its first attempt has passed, and stops there.
   const refusesRetry =
     (guard ?? "none") !== "none" && !["caller", "row", "same"].includes(key ?? "");
