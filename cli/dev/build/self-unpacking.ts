@@ -10,10 +10,10 @@ const PAIR_BITS = 13;
 
 /** A script that unpacks and runs this one. People send these pages by mail, and that makes them less than half as large. */
 export function selfUnpacking(script: string): string {
-  return `${declareBytes(gzipSync(shortenWords(script), { level: 9 }))}
+  return `${declareBytes(gzipSync(shortenWords(script), { level: 9, memLevel: 7 }))}
 ${EXPAND_WORDS}
 const unpacked = new Blob([bytes]).stream().pipeThrough(new DecompressionStream("gzip"));
-const textContent = expandWords(await new Response(unpacked).text());
+const textContent = expandWords(new Uint8Array(await new Response(unpacked).arrayBuffer()));
 const element = Object.assign(document.createElement("script"), { type: "module", textContent });
 document.querySelector("script[type=module]").replaceWith(element);`;
 }

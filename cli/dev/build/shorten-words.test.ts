@@ -3,10 +3,24 @@ import fc from "fast-check";
 import { expect, test } from "vitest";
 import { EXPAND_WORDS, shortenWords } from "./shorten-words.ts";
 
-const expandWords = runInNewContext(`(${EXPAND_WORDS})`) as (text: string) => string;
+const expandWords = runInNewContext(`(${EXPAND_WORDS})`, { TextDecoder }) as (
+  bytes: Uint8Array,
+) => string;
 
 test("any text comes back", () => {
-  const unit = fc.constantFrom("cache", "Key", " ", ",", "\n", "\0", "\u001f", "é", "😀", "$&");
+  const unit = fc.constantFrom(
+    "cache",
+    "Key",
+    " ",
+    ";",
+    "),",
+    "\n",
+    "\0",
+    "\u001f",
+    "é",
+    "😀",
+    "$&",
+  );
   const comesBack = fc.property(fc.string({ unit, maxLength: 80, size: "max" }), (text) => {
     expect(expandWords(shortenWords(text))).toBe(text);
   });
