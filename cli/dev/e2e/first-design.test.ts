@@ -93,6 +93,7 @@ test(
     await press("Press {}");
     await enter("enter {}");
     await expectState("Passed");
+    await expectText(page.locator(".technique")).toContain("cache");
 
     await press("Press {}");
     await expectText(board.challenges()).toContain("6 of 6 passed");

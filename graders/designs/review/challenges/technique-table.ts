@@ -37,6 +37,7 @@ const TABLE = `
   message queue, event queue, job queue, replicated log, durable log, event log | needless-wait | The request leaves a message, and a worker does the slow part later. | The result lags, and a message can arrive twice.
   local cache | hotKey | Each server keeps a copy in its own memory, and rarely asks the store. | Servers can disagree until their copies are refreshed.
   cache-aside, result cache, price cache, metadata cache | hotKey | Look in the cache first, and on a miss read the database and cache the result. | A cached copy can be stale, and an empty cache floods the database.
+  read cache, replicated cache | hotKey | Repeated reads are answered from memory, and only a miss reaches the database. | A cached copy can be stale.
   batching, batched writes, pre-aggregation, group commit | hotKey | Many changes are collected in memory, and stored in one write. | Changes show later, and a crash can lose the open batch.
   key salting | hotKey | A random suffix spreads one busy key over several shards. | A read must combine all the parts.
   request coalescing | hotKey | Requests for the same key share one read of the store. | One slow read delays them all.

@@ -59,6 +59,7 @@ function shownBy(
     "message queue": verb === "send" && to.kind === "queue",
     "local cache": isCached && isLocal(hop),
     "cache-aside": isCached && isFilled && to.kind === "cache",
+    "read cache": isCached && !isFilled && to.kind === "cache",
     batching: isWrite && isTimed && !isJob && hop.parent !== undefined,
     "background job": isJob,
     sharding: shards > 1 && blueprint.design.partitions.get(to)?.byData.has(name) === true,
