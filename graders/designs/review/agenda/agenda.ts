@@ -1,10 +1,13 @@
+import type { Blueprint } from "../../calculate/blueprint.ts";
 import type { Calculation } from "../../calculate/calculation.ts";
 import { basicsOf, isAboutRequests } from "../advice/basics.ts";
 import type { ReportedFinding } from "../advice/findings.ts";
 import type { WrittenPart } from "../advice/to-do.ts";
 import type { ChallengeState, ChallengeVerdict } from "../challenges/challenge-verdict.ts";
 import type { WorksheetReport } from "../points/worksheet-report.ts";
+import { inOwnWords } from "../verdict/in-own-words.ts";
 import type { Subject } from "../verdict/subject.ts";
+import { statementOf } from "../wording/word.ts";
 import { distinctCauses, type Failure, failuresOf } from "./failures.ts";
 import { isAboutMeaning, type OpenItem, openItemsOf, writeItem } from "./open-items.ts";
 
@@ -35,7 +38,9 @@ export function agendaOf(
   findings: readonly ReportedFinding[],
 ): AgendaEntry[] {
   const definition = system.design ?? task;
-  const failures = failuresOf(definition, blueprint, findings);
+  const failures = failuresOf(definition, blueprint, findings).flatMap((it) =>
+    it.finding.rule === "too-much-on-your-word" ? inEachUnverified(it, report, blueprint) : it,
+  );
   const open = openItemsOf(definition, report, blueprint, findings);
   const itemsOf = (id: string): OpenItem[] => {
     const asked = open
@@ -73,6 +78,21 @@ export function agendaOf(
   if (items.length > 0)
     entries.push({ id: POINTS_ENTRY, title, state: "needs-answer", items, isOptional });
   return entries;
+}
+
+/** Too many challenges on the user's word are fixed in those challenges, so each gets the failure with its own reasons. */
+function inEachUnverified(
+  failure: Failure,
+  { design }: WorksheetReport,
+  blueprint: Blueprint,
+): Failure[] {
+  const unverified = design?.challenges.filter(({ state }) => state === "on-your-word") ?? [];
+  return unverified.map(({ id, reasons }) => ({
+    ...failure,
+    headline: "A pass allows only one challenge on your word",
+    sentence: `Not verified: ${inOwnWords(blueprint, reasons).map(statementOf).join(" ")}`,
+    finding: { ...failure.finding, challenge: id },
+  }));
 }
 
 function failureItem(failure: Failure): OpenItem {
