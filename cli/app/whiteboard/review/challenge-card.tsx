@@ -52,7 +52,10 @@ export function ChallengeCard({
     editedLine,
   });
   const notice = useRerunNotice(items);
-  const [isHelped, setHelped] = useState(false);
+  // Help closes when another kind of problem comes up, so that the user can try that first.
+  const problem = item?.failure?.key ?? item?.says.rule;
+  const [helpedProblem, setHelpedProblem] = useState<string>();
+  const isHelped = problem !== undefined && problem === helpedProblem;
   const [isMisread, setMisread] = useState(false);
   const [ownWords, setOwnWords] = useState<string>();
 
@@ -67,7 +70,7 @@ export function ChallengeCard({
   }, [state, item?.key, isHelped, isMisread, ownWords, steps.editing]);
 
   const askForHelp = (): void => {
-    setHelped(true);
+    setHelpedProblem(problem);
     if (challenge === undefined) sheet.edit(countRepair);
     else if (challenge.withHelp !== true)
       sheet.edit((text) => withChallengeNote(text, `help ${id}`));

@@ -35,14 +35,6 @@ export function Readings({ diagram, listsAllNames, onEditStep, children }: Props
     run?.calculation?.blueprint,
     run?.report.design?.assumptions ?? [],
   );
-  const answers = (["dataModel", "api"] as const).flatMap((id) => {
-    const { body = "", line = 0 } = worksheet.slots.get(id) ?? {};
-    return body
-      .split("\n")
-      .flatMap((text, at) => (isAnswerLine(text) ? { text, line: line + at } : []));
-  });
-  const operationLabel = (id: string): string =>
-    subject.system.operations.find((it) => it.id === id)?.label ?? id;
   const correct = (name: string, data: string): void => {
     const text = setDataMeaning(sheet.text, name, data);
     sheet.edit(() => text);
@@ -105,18 +97,33 @@ export function Readings({ diagram, listsAllNames, onEditStep, children }: Props
           </li>
         );
       })}
-      {answers.map(({ text, line }) => (
-        <li key={line}>
-          <span>You answered: {text.replace(/^\W+/, "").replace(/^\w+(?=:)/, operationLabel)}</span>
-          <button
-            type="button"
-            onClick={() => sheet.edit((old) => withEdits(old, [{ line, text: "" }]))}
-          >
-            Take back
-          </button>
-        </li>
-      ))}
+      <StoredAnswers />
       {children}
     </ul>
   );
+}
+
+/** The user's answers about their tables and API, as list items. kata asks again for an answer that is taken back. */
+export function StoredAnswers(): ReactNode {
+  const { sheet, subject } = useWhiteboard();
+  const operationLabel = (id: string): string =>
+    subject?.system.operations.find((it) => it.id === id)?.label ?? id;
+  const { worksheet } = readSheet(sheet.text);
+  const answers = (["dataModel", "api"] as const).flatMap((id) => {
+    const { body = "", line = 0 } = worksheet.slots.get(id) ?? {};
+    return body
+      .split("\n")
+      .flatMap((text, at) => (isAnswerLine(text) ? { text, line: line + at } : []));
+  });
+  return answers.map(({ text, line }) => (
+    <li key={line}>
+      <span>You answered: {text.replace(/^\W+/, "").replace(/^\w+(?=:)/, operationLabel)}</span>
+      <button
+        type="button"
+        onClick={() => sheet.edit((old) => withEdits(old, [{ line, text: "" }]))}
+      >
+        Take back
+      </button>
+    </li>
+  ));
 }

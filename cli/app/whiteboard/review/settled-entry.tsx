@@ -10,6 +10,7 @@ import { Button } from "../../../ui/parts/button.tsx";
 import { withCode } from "../findings/findings.tsx";
 import { useDispatch } from "../state/use-ui.ts";
 import { useWhiteboard } from "../state/whiteboard.ts";
+import { StoredAnswers } from "./readings.tsx";
 import { useGuide } from "./use-guide.ts";
 import { WrittenPart } from "./written-part.tsx";
 
@@ -75,6 +76,14 @@ export function SettledEntry({ entry, technique, onExplain }: Props): ReactEleme
         <p key={reason}>{withCode(reason)}</p>
       ))}
       {reasons.size === 0 && <p>This depends on another open problem. Fix that first.</p>}
+      {isUnverified && (
+        <>
+          <WrittenPart part="dataModel" isFolded />
+          <ul className="readings">
+            <StoredAnswers />
+          </ul>
+        </>
+      )}
       {challenge.explanation && <blockquote>“{challenge.explanation}”</blockquote>}
       <div className="review-actions">
         {leftOut && <Button onClick={() => dispatch.traceRequest(leftOut)}>Trace it</Button>}
