@@ -81,7 +81,7 @@ test("a sheet is graded by the edition of its class or group, and a note says so
   });
   expect(gradeOnEqualTerms(system, coreOnly, { lastEdition: 2 })).toMatchObject({
     report: { edition: 2 },
-    notes: [expect.stringContaining("graded by edition 2")],
+    notes: [expect.stringContaining("graded by edition 2"), expect.stringContaining("--edition 2")],
   });
 });
 

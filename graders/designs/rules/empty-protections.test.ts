@@ -29,10 +29,6 @@ const pull = (ttl: string): Edit[] => [
     `Feed service-)Tweet cache: write tweets [ttl=${ttl}]`,
   ],
 ];
-const FAN_OUT_TO_ALL: Edit[] = [
-  ["alt [] the author is a celebrity", "par"],
-  ["else [] everybody else", "and"],
-];
 
 test.for<[title: string, slug: string, edits: Edit[], challenge: string, state: string]>([
   [
@@ -83,14 +79,6 @@ test.for<[title: string, slug: string, edits: Edit[], challenge: string, state: 
   ["the hot key as its salt", "live-comments", [salt("stream_id")], "oneStream", "failed"],
   ["a full hold", "ticket-booking", [hold("10m")], "holdEnds", "passed"],
   ["a short hold", "ticket-booking", [hold("5m")], "holdEnds", "failed"],
-  ["a list of celebrities' tweets", "twitter", FAN_OUT_TO_ALL, "celebrity", "passed"],
-  [
-    "only a read of follows",
-    "twitter",
-    [...FAN_OUT_TO_ALL, ["Feed service->>Feed cache: read celebrityTweets", ""]],
-    "celebrity",
-    "failed",
-  ],
   [
     "a link in two tables",
     "twitter",

@@ -27,8 +27,6 @@ export const StepCondition = z.strictObject({
       "awaited",
       "later",
       "always",
-      "conditional",
-      "extra",
       "timedOut",
       "batched",
       "buffered",

@@ -5,12 +5,12 @@ import { calculateSheet } from "../../designs/review/verdict/calculate-sheet.ts"
 import { parseDesignFile } from "../../designs/sheet/document/parse-worksheet.ts";
 import { findSystems } from "../../designs/task/find-systems.ts";
 import { PACKAGE_ROOT } from "../../files/package-root.ts";
-import { defaultSubject } from "../../fixtures/default-subject.ts";
+import { editedSheet } from "../../fixtures/design-sheet.ts";
 import { defenseQuestions } from "./defense.ts";
 
 function questionsOn(slug: string, edit = (answer: string) => answer) {
-  const subject = defaultSubject(loadSystem(PACKAGE_ROOT, slug));
-  const sheet = parseDesignFile(edit(subject.task.answer));
+  const { subject, sheet: ours } = editedSheet(slug, { edits: [] });
+  const sheet = { ...parseDesignFile(edit(subject.task.answer)), slots: ours.slots };
   const verdict = judgeDesign(subject, sheet, { skipsIncidents: slug !== "uber" });
   const { blueprint } = calculateSheet(subject, sheet);
   return defenseQuestions(subject, { verdict, blueprint });

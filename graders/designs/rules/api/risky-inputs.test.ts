@@ -11,7 +11,7 @@ test.each([
   ["ad-click-aggregation", "getTop", "GET /top-ads?limit= -> {ads}", "lacks-input"],
   ["proximity-service", "search", "GET /search?radius&cursor -> {places}", "lacks-input"],
   ["hotel-booking", "search", `${STAY}&checkIn= -> {hotels}`, "lacks-input"],
-  ["hotel-booking", "book", "POST /bookings {roomType, dateRange, nonce} -> {id}", "lacks-input"],
+  ["hotel-booking", "book", "POST /bookings {dateRange, nonce, total} -> {id}", "lacks-input"],
   ["netflix", "streamVideo", "GET /videos/{id}/stream -> 200", "lacks-output"],
   ["file-sync", "commit", "POST /commits {fileID, chunkHashes} -> 201 {version}", "lacks-input"],
   ["payments", "createPayment", `${PAY}, cardNumber, cvv} -> {id}`, "takes-too-much"],

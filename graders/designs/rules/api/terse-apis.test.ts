@@ -22,7 +22,12 @@ test.for([
 describe.for([
   ["notification-service", "send", "POST /notifications {to, body, channel}", "unsafe-to-retry"],
   ["twitter", "getNewsfeed", "GET /feed -> {tweets}", "returns-everything"],
-  ["hotel-booking", "book", "POST /bookings {room, dateRange, nonce, voucher_id}", "lacks-input"],
+  [
+    "hotel-booking",
+    "book",
+    "POST /bookings {room, total, nonce, voucher_id, checkIn}",
+    "lacks-input",
+  ],
   ["url-shortener", "createUrl", "POST /urls {url, ttl} -> 201", "lacks-output"],
   ["rate-limiter", "setRule", "isAllowed(key) -> allowed", "missing"],
 ] as const)("what %s does not show for %s", ([slug, id, api, rule]) => {

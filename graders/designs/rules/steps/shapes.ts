@@ -27,15 +27,6 @@ const WAYS: Readonly<Record<string, (hop: Hop, route: Route) => boolean>> = {
   awaited: isAwaited,
   later: (hop) => !isAwaited(hop),
   always: ({ branch }) => branch === "always",
-  conditional: (hop) =>
-    [hop, ...ancestorsOf(hop)].some(
-      (it) => it.isOptional === true || it.lanes.some((lane) => !lane.isParallel),
-    ),
-  extra: (hop, { task, hops }) =>
-    hop.verb === "read" &&
-    hop.branch === "always" &&
-    (hop !== hops.find((it) => stepOf(it) === stepOf(hop)) ||
-      !task?.ways.some((way) => stepOf(hop) in way)),
   timedOut: ({ isAfterTimeout }) => isAfterTimeout === true,
   batched: isBatched,
   buffered: (hop, { hops }) =>
