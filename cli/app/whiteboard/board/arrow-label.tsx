@@ -26,7 +26,11 @@ export function ArrowLabel({ steps, place, onClick, classOf }: Props): ReactElem
           className={`hop ${step.mark ?? ""} ${classOf?.(step) ?? ""}`}
           data-form={step.form}
           title={`${step.text} ${step.time}`.trim()}
-          onClick={() => onClick?.(step)}
+          onClick={(event) => {
+            // A click on the arrow would select its first step instead.
+            if (step.form === "step") event.stopPropagation();
+            onClick?.(step);
+          }}
         >
           {step.badge !== "" && <b>{kind === "first" ? `${step.badge}+` : step.badge}</b>}
           {hasWords && step.text !== "" && (

@@ -93,6 +93,7 @@ function marksOf(item: OpenItem): StepMark[] {
   return lines.map((line) => ({
     line,
     part: item.findings.find((it) => it.line === line)?.asks?.part ?? 0,
+    asked: item.findings.find((it) => it.asks)?.asks?.attribute ?? assumes?.attribute,
     tone: "warn",
     ...(assumes && { tag: ASSUMED[assumes.attribute] ?? "assumed" }),
   }));

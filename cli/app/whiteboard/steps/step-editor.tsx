@@ -1,5 +1,6 @@
 import { type KeyboardEvent, type ReactElement, useEffect, useId, useRef, useState } from "react";
 import {
+  commentOnLine,
   completeLine,
   lineOf,
   type LinePlace,
@@ -51,10 +52,16 @@ export function StepEditor({ place, onClose, onNoPhrase, tools }: Props): ReactE
   }, [id, active, typed, ui.stage]);
 
   const isChanged = typed.trim() !== "" && typed.trim() !== initial.trim();
-  const applied = isChanged ? translateLine(typed, place) : undefined;
+  const translated = isChanged ? translateLine(typed, place) : undefined;
   const options = isChanged ? completeLine(typed, place) : [];
-  const draft = applied?.draft ?? typed;
+  const draft = translated?.draft ?? typed;
   const blank = PLACEHOLDER.exec(draft);
+  // One or two words may be the start of a suggestion.
+  const isSentence = typed.slice(initial.length).trim().split(" ").length > 2;
+  const hasMatch = options.some(({ terms }) => !isSentence || terms?.length);
+  const isComment =
+    ui.stage === "trace" && translated?.notes[0]?.rule === "unread" && !blank && !hasMatch;
+  const applied = (isComment && commentOnLine(typed, place)) || translated;
   const isAtBlank = (): boolean =>
     draft === typed && field.current?.selectionStart === blank?.index;
   const comment = typeof at === "number" ? "" : place.dialect.parse(at.text)?.comment;
@@ -158,7 +165,11 @@ export function StepEditor({ place, onClose, onNoPhrase, tools }: Props): ReactE
         )}
       </div>
       <footer>
-        <Button variant="primary" aria-disabled={applied && !applied.result} onClick={run}>
+        <Button
+          variant="primary"
+          aria-disabled={applied && !applied.result && draft === typed}
+          onClick={run}
+        >
           {ui.stage === "trace" ? "Save step" : "Run it"}
         </Button>
         <Button onClick={() => onClose()}>Cancel</Button>

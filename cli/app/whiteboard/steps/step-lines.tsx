@@ -1,7 +1,6 @@
 import { type ReactElement, type ReactNode, useEffect, useRef, useState } from "react";
 import {
   type Diagram,
-  inferredSteps,
   lineOf,
   type LinePlace,
   printLine,
@@ -10,12 +9,15 @@ import {
 import { useWhiteboard } from "../state/whiteboard.ts";
 import { dialectOf } from "../text/dialect.ts";
 import { unescaped } from "../text/edit-message.ts";
+import { listSteps } from "../trace/listed-steps.ts";
 import { StepEditor } from "./step-editor.tsx";
 
 /** A highlight on the step at a line of the sheet. */
 export interface StepMark {
   readonly line: number;
   readonly part?: number | undefined;
+  /** The attribute in question. */
+  readonly asked?: string | undefined;
   readonly tone: "warn" | "bad" | "good";
   readonly tag?: string | undefined;
 }
@@ -56,12 +58,13 @@ export function StepLines({ diagram, marks, editing, onEditing, onNoPhrase }: Pr
     diagram,
     at,
     part: typeof at === "number" ? undefined : markOf(at)?.part,
+    asked: typeof at === "number" ? undefined : markOf(at)?.asked,
   });
   const edited = steps.find(({ line }) => line === editing);
   const end = steps.findLastIndex(({ isReply }) => !isReply) + 1;
-  const inferred = inferredSteps(board, diagram);
+  const traced = listSteps(board, diagram, dialectOf(subject.task), []);
   const isBare = (step: Step, at: number): boolean =>
-    (inferred.has(step) || at >= end) &&
+    (traced[at]?.isInferred === true || at >= end) &&
     ["call", "reply"].includes(printLine(lineOf(placeOf(step))));
   const listed = steps.filter(
     (step, at) => showsAll || step === edited || markOf(step) || !isBare(step, at),
@@ -102,7 +105,7 @@ export function StepLines({ diagram, marks, editing, onEditing, onNoPhrase }: Pr
             data-mark={mark?.tone}
             onClick={() => edit(step.line)}
           >
-            <i>{listed.indexOf(step) + 1}</i> <StepText place={placeOf(step)} />{" "}
+            <i>{traced[steps.indexOf(step)]?.number ?? "·"}</i> <StepText place={placeOf(step)} />{" "}
             {mark?.tag && <em>{mark.tag}</em>}
           </button>
         )}

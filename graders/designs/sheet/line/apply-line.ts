@@ -28,6 +28,7 @@ export interface LineNote {
     | "comment"
     | "not-at-delivery"
     | "left-out"
+    | "default"
     | "unchanged"
     | "new-step"
     | "removed"

@@ -5,7 +5,7 @@ import { isAccess } from "../drawing/typed-steps.ts";
 import { isLogic } from "../edit/box-roles.ts";
 import { readBoard } from "../edit/read-board.ts";
 import { findPhrases, NEGATION, stemsOf } from "../phrases/find-phrases.ts";
-import { type Phrase, PHRASES } from "../phrases/phrase-table.ts";
+import { type Phrase, PHRASES, phrasesFavoring, SLOT } from "../phrases/phrase-table.ts";
 import { applyLine } from "./apply-line.ts";
 import { columnsOf, parametersOf, storedIds } from "./own-names.ts";
 import { targetsOf } from "./place-step.ts";
@@ -43,7 +43,7 @@ export function completeLine(written: string, place: LinePlace): Completion[] {
     line: typed.replace(PLACEHOLDER, label),
   }));
   const line = readLine(typed, place);
-  const found =
+  const found: Completion[] =
     amounts ??
     (slot
       ? namesFor(typed.replace(PLACEHOLDER, "_"), place)
@@ -53,7 +53,30 @@ export function completeLine(written: string, place: LinePlace): Completion[] {
           ...operationsFor(typed, place),
           ...namesFor(typed, place),
         ].slice(0, MAX_COMPLETIONS));
+  if (!slot && !found.some((it) => it.terms?.length))
+    found.push(
+      ...askedPhrases(typed, line, place).filter((it) =>
+        found.every(({ label }) => label !== it.label),
+      ),
+    );
   return found.map((it) => ({ ...it, line: inStandardForm(it.line, place) }));
+}
+
+/** Every phrase for the attribute in question. Alphabetical, so that the order gives no answer away. */
+function askedPhrases(
+  typed: string,
+  { unread: [unread] }: TypedLine,
+  { asked }: LinePlace,
+): Completion[] {
+  if (!unread?.words.includes(" ")) return [];
+  return PHRASES.filter(
+    ({ pairs, verbs }) => pairs[0]?.[0] === asked && verbs.includes(unread.part.verb),
+  )
+    .map(({ text, technique }) => {
+      const label = text.replace(SLOT, "<$1>");
+      return { label, detail: technique, line: replaceUnread(typed, unread.words, label) };
+    })
+    .toSorted((a, b) => a.label.localeCompare(b.label));
 }
 
 /** A line with its operation, and without the phrases that later ones replace. An unfinished line stays as typed. */
@@ -146,10 +169,16 @@ export function phrasesFor(typed: string, line: TypedLine, place: LinePlace): Co
       (name) => includesName(condition, name) || includesName(condition, normalizeName(name)),
     );
   if (names.length === 0) names.push(...(words.match(/\b[a-z]+(?:_|(?=[A-Z]))\w+\b(?!\()/g) ?? []));
-  if (names.length === 0 && /\b(?:still|is|are) (?:available|free|pending|open)/.test(words))
+  if (
+    names.length === 0 &&
+    /\b(?:still|is|are|from) (?:available|free|pending|open|held|active|requested)/.test(words)
+  )
     names.push(...columnsOf(place.text, part.data).filter((it) => /^stat(?:us|e)$/.test(it)));
+  // Nobody routes among a provider's machines, so a key there is an idempotency key.
+  const isToProvider = targetsOf(line, place)[0]?.kind === "external";
+  const known = phrasesFavoring(isToProvider ? "key" : place.asked);
   const phrases = findPhrases(words, { verb, data: "" }, names, [
-    ...(words.startsWith("[") ? [] : [...PHRASES, ...TIMING]),
+    ...(words.startsWith("[") ? [] : [...known, ...TIMING]),
     ...answersAt(place, verb).filter(
       ({ text }) => words.startsWith("[") || !text.startsWith("[runs"),
     ),

@@ -3,5 +3,5 @@
 export { takeClauses } from "../drawing/print-phrase.ts";
 export { type AppliedLine, type LineNote } from "./apply-line.ts";
 export { completeLine } from "./complete-line.ts";
-export { translateLine } from "./translate-line.ts";
+export { commentOnLine, translateLine } from "./translate-line.ts";
 export { lineOf, type LinePlace, PLACEHOLDER, printLine } from "./step-line.ts";

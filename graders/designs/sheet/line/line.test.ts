@@ -16,7 +16,7 @@ import { applyLine } from "./apply-line.ts";
 import { completeLine } from "./complete-line.ts";
 import { addColumn } from "./own-names.ts";
 import { lineOf, type LinePlace, printLine } from "./step-line.ts";
-import { translateLine } from "./translate-line.ts";
+import { commentOnLine, translateLine } from "./translate-line.ts";
 
 const system = loadSystem(PACKAGE_ROOT, "uber");
 const subject = { system, task: system.design!, edition: editionNumbered(4) };
@@ -134,6 +134,13 @@ test.each<[string | number, string, string, string[]]>([
   ],
   ["write", "and save the trip in the same txn", "write drivers + write trips", ["joined"]],
   ["trip", "with a UUID", "id=uuid", ["unchanged"]],
+  ["write", "on conflict (city) do nothing", "key=by:city", ["new-parameter", "new-unique"]],
+  ["write", "flip to succeeded only if still pending", "state=done", ["left-out"]],
+  ["trip", "atomically with the status change", "commit=together", ["left-out"]],
+  ["call", "send our driver id so Stripe dedupes retries", "[key=by:driver_id]", []],
+  ["call", "keyed by driver id", "[key=by:driver_id]", []],
+  ["call", "up to 5 retries with jitter", "[retries=5, backoff=100ms]", ["default"]],
+  [7, "update drivers in the same txn as the trip", "id=uuid] + write drivers", ["joined"]],
   ["call", "safe to repeat", "call [key=query]", []],
   ["call", "Stripe confirms via webhook", "Stripe: call\nStripe-)Worker", ["new-step", "left-out"]],
   ["call", "then record the trip", "Stripe: call\nWorker->>DB: write trips", ["new-step"]],
@@ -149,6 +156,32 @@ test.each(["loc", "CAS", "never CAS", "lock or SETNX", "5s TTL, no need for a lo
   "%s does not run without a pick",
   (own) => expect(translateLine(`write drivers ${own}`, placeAt("write")).result).toBeUndefined(),
 );
+
+test("the attribute in question decides between phrases, and is offered for unknown words", () => {
+  const place = { ...placeAt("write"), asked: "commit" };
+  const stored = (line: string, at: LinePlace = place) => translateLine(line, at).result?.at.text;
+  expect(stored("atomically", placeAt("write"))).toContain("guard=atomic");
+  expect(stored("atomically")).toContain("commit=together");
+  expect(
+    completeLine("write drivers very carefully", place).map(({ line }) => stored(line)),
+  ).toEqual(["write drivers [commit=separate]", "write drivers [commit=together]"]);
+  expect(completeLine("write drivers ", place)).toEqual([]);
+});
+
+test("words without a phrase can be a comment", () => {
+  const [own, place] = ["nearest 10 drivers within 3 km by geohash", placeAt("read")];
+  expect(completeLine(`read drivers ${own}`, place)).toEqual([]);
+  expect(commentOnLine(`read drivers ${own}`, place)?.result?.at.text).toBe(
+    `read drivers [] ${own}`,
+  );
+});
+
+test("trying the next recipient is a second push after a timeout", () => {
+  const push = applyLine("Worker -> Client: push", placeAt(7)).result!;
+  expect(translateLine("push wait 15s then try the next driver", push).result?.text).toMatch(
+    /push\s+opt timeout\s+Worker-\)Client: push/,
+  );
+});
 
 test("a job's first step sets its interval", () => {
   const withJob = addJob(text);

@@ -41,9 +41,24 @@ export function tidyLine(typed: string): string {
     .replace(/^loop (every \S+) (.+?)(?: end)?$/, "$2, $1");
 }
 
+/** Rewrites the expressions that mean more than their single words. */
+export function withoutIdioms(typed: string): string {
+  return typed
+    .replace(
+      /\b(?:send|pass|include|attach|forward|reuse) ([\w ]+?id)\b[^,;]* so (?![^,;]*(?:not|n't) dedup)[^,;]*(?:dedup|duplicate|idempot|twice|double)[^,;]*/i,
+      "dedupe on $1",
+    )
+    .replace(/\bon conflict ?\((\w+)\) do nothing/i, ", only if absent, dedupe on $1")
+    .replace(
+      /\b(?:atomically|together) with (?=the (?!lua|script))/i,
+      "in the same transaction as ",
+    );
+}
+
 /** A line without the clauses that give a reason or a rejected option, and with amounts in digits. */
 export function withoutReasons(typed: string): string {
-  return typed
+  return withoutIdioms(typed)
+    .replace(/(?<=same .*) on (?:every|each) (?:attempt|retry)| after \d+ (?:failures|errors)/, "")
     .replace(
       /,? \(?(?:so|because|since|otherwise|in case|which|(?:and )?retry on(?= conflict)|that way|instead of|rather than|to (?:avoid|prevent|keep|stop|protect|absorb|make|reduce|spread)) [^,;+]*/gi,
       "",

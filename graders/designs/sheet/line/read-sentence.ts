@@ -11,6 +11,7 @@ const MAX_WORDS_TO_DATA = 5;
 /** The line for a sentence that names a box or data, such as "ask Stripe for the status". Undefined if it is about the step at the place. */
 export function readSentence(sentence: string, place: LinePlace): string | undefined {
   const words = sentence
+    .replace(/ before (?:calling|we call) [^,]*/, "")
     .replace(/^(?:on|if it) (fail|time)\w*(?: out)?/, (_, it) =>
       it === "fail" ? "after a failure" : "after a timeout",
     )

@@ -24,6 +24,8 @@ export interface LinePlace {
   readonly at: Step | number;
   /** The part of a transaction that a phrase without an operation is about. */
   readonly part?: number | undefined;
+  /** The attribute that Review asks about at this step. */
+  readonly asked?: string | undefined;
 }
 
 /** One operation of a step. Free text has no verb, and is all in `data`. */

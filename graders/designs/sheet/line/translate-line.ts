@@ -1,16 +1,27 @@
 import { meaningfulWords } from "../../text/filler-words.ts";
 import { includesName } from "../../text/names.ts";
 import { parseMessage } from "../drawing/step-label.ts";
+import type { Step } from "../edit/read-board.ts";
 import { NEGATION, stemsOf } from "../phrases/find-phrases.ts";
-import { type AppliedLine, applyLine } from "./apply-line.ts";
+import { type AppliedLine, applyLine, type LineNote } from "./apply-line.ts";
 import { phrasesFor, replaceUnread } from "./complete-line.ts";
-import { ARROW, readLine, tidyLine, withoutReasons } from "./read-line.ts";
-import { readOperation, verbFor } from "./read-operation.ts";
+import { boxNamed } from "./place-step.ts";
+import { ARROW, readLine, tidyLine, withoutIdioms, withoutReasons } from "./read-line.ts";
+import { dataAt, readOperation, verbFor } from "./read-operation.ts";
 import { readSentence } from "./read-sentence.ts";
 import { lineOf, type LinePlace, PLACEHOLDER, printLine } from "./step-line.ts";
 
 const SAME_TRANSACTION =
   /\b(?:in )?(?:the same|one|a single|same) (?:\w+ )?(?:transaction|txn|tx|commit)\b/i;
+const NEXT_ATTEMPT =
+  /((?:^|(?<=,))[^,]*(?:\d ?s|time[sd]? ?out|no (?:answer|response|reply)).*\b(?:(?:try|ask|offer|move|go|then)\b.* (?:next|another)|re-?offer|resend|move on)\b.*)/i;
+/** The usual amounts for techniques that engineers name without one. */
+const DEFAULTS = {
+  "<number> retries": "3",
+  "backoff from <duration>": "100ms",
+  "circuit breaker for <duration>": "30s",
+  "retry budget of <percent>": "10%",
+};
 const LINK_WORD =
   /^(?:after|via|through|using|use|only|just|say|rows?|times|two|three|four|five|ten)$/;
 const HEDGE =
@@ -28,10 +39,20 @@ export function translateLine(
   const isAppended = old !== "" && [" ", ","].some((it) => typed.startsWith(old + it));
   const own = isAppended ? typed.slice(old.length).replace(/^[ ,]+/, "") : typed.replace(ARROW, "");
   const [head = ""] = ARROW.exec(typed) ?? [];
+  const repeated = head === "" && /^(?:push|deliver|$)/.test(old) && repeatPush(own, start);
+  if (repeated) return repeated;
   const isRewritten = head !== "" || (!isAppended && readOperation(own, start) !== undefined);
   const sentence = readSentence(withoutReasons(own), isRewritten ? { ...start, at: 0 } : start);
   let [said, place] = [sentence ? head + sentence : withoutReasons(typed), start];
-  if (sentence && head === "" && typeof start.at !== "number") {
+  const [write = "", partner = ""] = sentence?.split(SAME_TRANSACTION) ?? [];
+  const isNewWrite =
+    (old === "" || !isRewritten) && /write|delete/.test(verbFor(write.split(" ")[0] ?? "") ?? "");
+  const [named = ""] = /^ (?:as|with) [^,]*/.exec(partner) ?? [];
+  const host = isNewWrite && head === "" ? stepWith(start, "write", named) : undefined;
+  if (host) {
+    place = { ...start, at: host };
+    said = `${printLine(lineOf(place))} + ${write}${partner.slice(named.length)}`;
+  } else if (sentence && head === "" && typeof start.at !== "number") {
     const writes = [old, sentence].every((it) => verbFor(it.split(" ")[0] ?? "") === "write");
     if (
       writes &&
@@ -44,7 +65,7 @@ export function translateLine(
   }
   const phrased = inPhrases(said, place);
   if (phrased === undefined) return exact;
-  const { line, terms } = phrased;
+  const { line, terms, defaults } = phrased;
   if (PLACEHOLDER.test(line))
     return place === start ? { ...applyLine(line, place), draft: line } : exact;
   const { result, notes } = applyLine(line, place);
@@ -52,31 +73,84 @@ export function translateLine(
   const isGuess = notes.some(({ rule, params }) =>
     rule === "unchanged"
       ? terms.length === 0
-      : rule === "new-data" && !sentence && params.name !== "outbox",
+      : rule === "new-data" &&
+        (host ? dataAt(start).includes(params.name) : !sentence && params.name !== "outbox"),
   );
   if (result === undefined || isGuess) return exact;
 
   const { from, to, text: message } = result.at;
-  const name = leftOut(own, [
+  const name = leftOut(withoutIdioms(own), [
     ...terms,
-    ...stemsOf(`${from} ${to} ${line} ${sentence ? (SAME_TRANSACTION.exec(own)?.[0] ?? "") : ""}`),
+    ...stemsOf(
+      `${from} ${to} ${line} ${sentence ? (SAME_TRANSACTION.exec(sentence)?.[0] ?? "") : ""}`,
+    ),
   ]);
-  const all =
-    place === start ? notes : notes.toSpliced(0, 0, { rule: "new-step", params: { name: old } });
+  const all = [...notes, ...defaults];
+  if (place !== start && !host) all.unshift({ rule: "new-step", params: { name: old } });
   if (name === "") return { result, notes: all };
   const earlier =
-    place === start && notes.every(({ rule }) => rule !== "removed")
+    (place === start || host) && notes.every(({ rule }) => rule !== "removed")
       ? parseMessage(message).comment
       : "";
-  const commented = applyLine(`${line} [] ${earlier} ${own.replace(/[[\]+%]/g, " ")}`, place);
+  const commented = applyLine(`${line} [] ${earlier} ${commentOf(own)}`, place);
   return {
     result: commented.result ?? result,
     notes: [...all, { rule: "left-out", params: { name } }],
   };
 }
 
+/** Reads "wait 15s, then try the next driver" as a second push after a timeout. Earlier clauses are about the edited step. */
+function repeatPush(own: string, start: LinePlace): AppliedLine | undefined {
+  const [before = "", words] = own.split(NEXT_ATTEMPT);
+  if (words === undefined) return undefined;
+  const place =
+    (before && translateLine(`${printLine(lineOf(start))} ${before}`, start).result) || start;
+  const push = stepWith(place, "push");
+  if (push === undefined) return undefined;
+  const at = place.diagram.steps.indexOf(push) + 1;
+  // A provider has no timer of ours, so the call to it is repeated.
+  const step =
+    (boxNamed(place.text, push.from)?.kind === "external" && place.diagram.steps[at - 2]) || push;
+  const line = `${step.from} -> ${step.to}: ${printLine(lineOf({ ...place, at: step }))}, after a timeout [] ${commentOf(words)}`;
+  const { result } = applyLine(line, { ...place, at });
+  return result && { result, notes: [{ rule: "new-step", params: { name: "push" } }] };
+}
+
+/** Saves the words after a step's line as its comment. Undefined if the line itself was changed. */
+export function commentOnLine(typed: string, place: LinePlace): AppliedLine | undefined {
+  const old = printLine(lineOf(place));
+  if (
+    typeof place.at === "number" ||
+    !typed.startsWith(`${old} `) ||
+    typed.includes("[", old.length)
+  )
+    return undefined;
+  const { comment } = parseMessage(place.at.text);
+  const name = commentOf(typed.slice(old.length)).trim();
+  const { result } = applyLine(`${old} [] ${comment} ${name}`, place);
+  return result && { result, notes: [{ rule: "comment", params: { name } }] };
+}
+
+function commentOf(words: string): string {
+  return words.replace(/[[\]+%]/g, " ");
+}
+
+/** The step with an operation, on data that the words name if any are given. The latest up to the place wins. */
+function stepWith(place: LinePlace, verb: string, words?: string): Step | undefined {
+  const { steps } = place.diagram;
+  const count = typeof place.at === "number" ? place.at : steps.indexOf(place.at) + 1;
+  const fits = (at: Step): boolean =>
+    lineOf({ ...place, at }).parts.some(
+      (it) => it.verb === verb && (words === undefined || includesName(words, it.data)),
+    );
+  return steps.slice(0, count).findLast(fits) ?? steps.find(fits);
+}
+
 /** Replaces unknown words by their phrases, and drops those without a term. Undefined if the user has to pick. */
-function inPhrases(typed: string, place: LinePlace): { line: string; terms: string[] } | undefined {
+function inPhrases(
+  typed: string,
+  place: LinePlace,
+): { line: string; terms: string[]; defaults: LineNote[] } | undefined {
   let line = tidyLine(typed);
   const terms: string[] = [];
   for (const unread of readLine(line, place).unread.toReversed()) {
@@ -88,7 +162,15 @@ function inPhrases(typed: string, place: LinePlace): { line: string; terms: stri
     line = hasTerm ? best.line : replaceUnread(line, words, "");
     terms.push(...(best?.terms ?? []));
   }
-  return { line: line.replace(/[ ,]+$/, ""), terms };
+  const defaults: LineNote[] = [];
+  for (const [blank, amount] of Object.entries(DEFAULTS)) {
+    const name = blank.replace(PLACEHOLDER, amount);
+    // An amount that the line already states wins.
+    const [stated] = new RegExp(blank.replace(PLACEHOLDER, "\\d[^ ,]*")).exec(line) ?? [];
+    if (line.includes(blank) && !stated) defaults.push({ rule: "default", params: { name } });
+    line = line.replaceAll(blank, stated ?? name);
+  }
+  return { line: line.replace(/[ ,]+$/, ""), terms, defaults };
 }
 
 /** The runs of words whose stems were not read. */

@@ -67,12 +67,18 @@ export function findPhrases(
     .slice(dataAt + 1)
     .join(" ")
     .toLowerCase();
-  // A column after "on" is no term, and neither is the state of a row.
+  // A column after "on" is no term, and neither is the state of a row or the name of another write.
   const plain = text
     .replace(NEGATED_CONDITION, "")
+    .replace(/\bas the \w+ (?:change|update|insert)/, "")
     .replace(/(?<=\b(?:on|where|and) )\w+_\w+|\bexpired(?! after)/g, "column");
   const stems = stemsOf(
-    verb === "read" ? plain : plain.replace(/(?<=\b(?:if|where|still)\b.*)pending/i, ""),
+    verb === "read"
+      ? plain
+      : plain.replace(
+          /(?<=\b(?:if|where|still|unless|when)\b.*|from )(?:pending|in progress|succeeded|completed|paid|settled|captured|declined)/gi,
+          "",
+        ),
   );
   const keywords = stems.includes("no")
     ? []
@@ -95,7 +101,7 @@ export function findPhrases(
       const shared = keywords.filter((word) =>
         terms.map(stemsOf).some((it) => it.includes(word) && !it.includes("no")),
       );
-      if (shared.length > 0)
+      if (shared.length > keywords.length / 4)
         related.push({ phrase, clause, covered, score: shared.join("").length });
       if (covered.length === 0 && (begun === "" || !isBegun)) continue;
       const hasValue =

@@ -18,7 +18,7 @@ export const SLOT = /\{(\w+)\}/;
  */
 const TABLE = {
   "write call send": `
-    with idempotency key {column} | key=by:{column} | idempotency key | idempotent, dedupe, exactly once, idempotency, dedup, deduplicate, deduplication, duplicate, already, no-op, only once, replay, seen before
+    with idempotency key {column} | key=by:{column} | idempotency key | idempotent, dedupe, exactly once, idempotency, dedup, deduplicate, deduplication, duplicate, already, no-op, only once, replay, seen before, reject second, return existing, dedupe retries
     with the client's idempotency key in {column} | key=caller, column={column} | idempotency key
     with the client's idempotency key | key=caller | idempotency key | request ID, client token, nonce, client-generated, key header, client sends key, client-supplied, client retries
     with a stored ID as idempotency key | key=row | idempotency key | event ID
@@ -29,7 +29,7 @@ const TABLE = {
   "write delete": `
     only if the version is unchanged | guard=version | optimistic locking | CAS, compare and swap, OCC, ETag, fencing token, optimistic, version, If-Match, version matches, where version, if version
     only if the version in {column} is unchanged | guard=version, column={column} | optimistic locking
-    only if {column} is unchanged | guard=state, column={column} | conditional write | CAS, compare and set, only if, where, compare and swap, check and set, conditional, condition, guard, if status, still, conditional update, test and set, only when, LWT, changed, as long as, provided, is null
+    only if {column} is unchanged | guard=state, column={column} | conditional write | CAS, compare and set, only if, where, compare and swap, check and set, conditional, condition, guard, if status, still, conditional update, test and set, only when, LWT, changed, as long as, provided, is null, only from
     only if a condition holds | guard=state | conditional write | conditional update
     only if absent | guard=unique, mode=insert | put-if-absent | SETNX, NX, if not exists, on conflict do nothing, not exists, insert ignore, first write wins, first writer wins, not already exist, not present, not there
     with a unique constraint on {column} | guard=unique, column={column} | unique constraint | unique, uniqueness, primary key, unique index
@@ -39,16 +39,16 @@ const TABLE = {
     after a separate check | guard=check | check-then-act | check then write, read then write, read first, check first, read then check, check before, select first
     in a default-isolation transaction | guard=transaction | read committed | transaction, txn
     unconditionally | guard=none | last write wins | plain write, LWW, no lock, without a lock, last writer wins, latest wins, blind write
-    in the previous transaction | commit=together | transaction | same transaction, same txn, same tx, one transaction, single transaction
+    in the previous transaction | commit=together | transaction | same transaction, same txn, same tx, one transaction, single transaction, commit together, same commit
     in its own transaction | commit=separate | | autocommit
     within one shard | shard=same | single-shard transaction | colocated
     coordinated across shards | shard=global | distributed transaction | 2PC, two-phase commit
     on each shard independently | shard=own`,
   write: `
-    as an insert | mode=insert | | insert
+    as an insert | mode=insert | | insert, append-only
     as an update | mode=update
     as an upsert | mode=overwrite | upsert | overwrite, on conflict do update
-    as an increment | mode=add | | increment, INCR, decrement
+    as an increment | mode=add | | increment, INCR, decrement, add 1
     as a merge | mode=merge | | CRDT
     with the queue offset | key=offset | transactional offset commit | checkpoint, exactly once, store offset, offset in same transaction
     with the same value on a retry | key=same | idempotent write | idempotent
@@ -62,9 +62,9 @@ const TABLE = {
     with a timestamp as ID | id=clock`,
   "read write delete": `
     with a lock | guard=lock | pessimistic locking | lock, for update, mutex, Redlock, serializable, pessimistic
-    with status pending | state=pending | | pending
-    with status done | state=done
-    with status failed | state=failed
+    with status pending | state=pending | | pending, in progress, intent
+    with status done | state=done | | succeeded, completed, paid, settled, captured, mark done
+    with status failed | state=failed | | mark failed, flip failed, set failed, declined
     with any status | state=gaps | reconciliation
     with a TTL of {duration} | ttl={duration} | TTL | expire, expiry, SETEX, expiration, EX, PX, lease, time to live, hold for, cache for, keep for, valid for, reserve for, release after, evict after, age out, lives for, auto-expire
     without a TTL | ttl=forever | | no TTL, never expires, LRU
@@ -108,7 +108,7 @@ const TABLE = {
     to every machine | route=all | broadcast | scatter-gather
     to any machine | route=any | round robin`,
   "call hold": `
-    as a read-only query | key=query | | read-only, safe to repeat, no side effects, status lookup
+    as a read-only query | key=query | | read-only, just read, safe to repeat, no side effects, status lookup
     balanced by DNS | spread=dns | DNS load balancing | anycast
     balanced by the client | spread=client | client-side load balancing
     without load balancing | spread=none
@@ -142,6 +142,27 @@ const TABLE = {
 export const PHRASES: readonly Phrase[] = Object.entries(TABLE).flatMap(([verbs, rows]) =>
   phrasesIn(rows, verbs),
 );
+
+/** Terms that mean a phrase only when its attribute is in question. */
+const TERMS_IF_ASKED: Readonly<Record<string, string>> = {
+  "with idempotency key {column}":
+    "keyed by, key on, unique, unique constraint, unique index, primary key, reference, one per, once per, same ID, pass ID, send ID",
+  "only if {column} is unchanged": "if already, unless already, state machine, transition",
+  "in the previous transaction": "atomic, atomically, txn, together, all or nothing",
+  "with a TTL of {duration}": "timeout, time out, drop after, stale after, delete after",
+};
+
+/** The phrases with those for an attribute first, so that they win ties. */
+export function phrasesFavoring(attribute: string | undefined): Phrase[] {
+  const favored = PHRASES.filter(({ pairs }) => pairs[0]?.[0] === attribute);
+  return [
+    ...favored.map((it) => ({
+      ...it,
+      terms: it.terms.concat(TERMS_IF_ASKED[it.text]?.split(", ") ?? []),
+    })),
+    ...PHRASES.filter((it) => !favored.includes(it)),
+  ];
+}
 
 export function phrasesIn(rows: string, verbs: string): Phrase[] {
   const lines = rows.trim().split("\n");

@@ -32,10 +32,14 @@ export function chooseRoutes(place: TracePlace, target: Box, access: Access | un
   // A consumer without an arrow to the target is still likelier than a server from before the queue.
   const caller = last && callerAfter(calls);
   const isConsumer = caller && calls.some(({ from, to }) => isBroker(from) && to === caller);
+  const skipsCaller = (route: Route): boolean =>
+    isClient(target)
+      ? route[0] !== last?.to && route.every((box) => box !== caller)
+      : route.length === 2 && route[0] !== caller;
   if (
     isConsumer &&
-    (isStore(target) || isBroker(target)) &&
-    routes.every((route) => route.length === 2 && route[0] !== caller)
+    (isStore(target) || isBroker(target) || isClient(target)) &&
+    routes.every(skipsCaller)
   )
     return [[caller, target], ...direct];
   // Rank routes through a queue last for a read that the client awaits, since a queue returns no response.

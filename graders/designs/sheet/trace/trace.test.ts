@@ -65,6 +65,12 @@ test("a sheet that is read as English gets its steps in English", () => {
   expect(linesOf(longer)).toContain("DB-)Kafka: outbox");
 });
 
+test("a consumer is likelier to push than the server before its queue", () => {
+  const sheet = sheetWith(`${FRONT} API>Kafka Kafka>Matcher Matcher>Redis`, "Redis.cars");
+  const [way] = waysOf(trace(sheet, "DB write trips", "Redis read cars"), "Rider");
+  expect(way?.steps).toMatchObject([{ from: "Matcher", to: "Rider" }]);
+});
+
 test("a push goes back along a client's arrow, and nobody waits for it", () => {
   const sheet = sheetWith(`${FRONT} API>Sockets Driver>Sockets`);
   expect(linesOf(trace(sheet, "DB write trips", "Driver")).slice(3)).toEqual([
