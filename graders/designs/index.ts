@@ -39,6 +39,7 @@ export {
   systemSources,
   systemsInUse,
 } from "./task/find-systems.ts";
+export { TARGET_FULLNESS } from "./task/headroom.ts";
 export { INCIDENT_EVENTS } from "./task/incident-events.ts";
 export { Section } from "./task/interview-parts.ts";
 export { keyEstimates } from "./task/key-estimates.ts";

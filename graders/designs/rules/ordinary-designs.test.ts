@@ -10,7 +10,7 @@ function openChallenges({ column = "status", provider = "APNs", paymentKey = "tr
   const changes = {
     boxes: `| box | kind |\n|---|---|\n| ${provider} | external |`,
     dataModel: `positions(driver_id pk, geohash, lat, lng)
-      trips(id pk, city, rider_id, driver_id, status, fare, owner, accepted_by, execute_at)
+      trips(id pk, city, rider_id, driver_id, status, fare, owner, accepted_by, execute_at, placed_by, schedule)
       drivers(id pk, city, status, trip_id)
       payments(${paymentKey} pk, city, amount, status)`,
     requests: {
@@ -43,8 +43,8 @@ test.for(["driver_id", "owner", "accepted_by", "execute_at"])("the winner change
   expect(openChallenges({ column })).not.toContain("twoRiders");
 });
 
-test("a condition on the rider stops no second driver", () => {
-  expect(openChallenges({ column: "rider_id" })).toContain("twoRiders");
+test.for(["rider_id", "placed_by", "schedule"])("no winner changes %s", (column) => {
+  expect(openChallenges({ column })).toContain("twoRiders");
 });
 
 test("only a push provider reaches a phone without a connection", () => {

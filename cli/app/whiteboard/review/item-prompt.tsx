@@ -169,7 +169,8 @@ function usePrompt(item: OpenItem, { diagram, marks, edit }: StepEditing): Promp
         };
       if (question.rule === "ask-partition-keys" && box)
         return {
-          context: "One shard is too small. The partition key decides which shard holds a row.",
+          context:
+            "One shard leaves too little headroom. The partition key decides which shard holds a row.",
           title: `What is the partition key of ${box.name}?`,
           form: <SizeForm box={box} asks="partitionKey" />,
         };

@@ -14,6 +14,7 @@ import {
   type Scenario,
   statementOf,
   sum,
+  TARGET_FULLNESS,
 } from "../../../../graders/designs/index.ts";
 import { shownVerdict, sizeText } from "../board/box-look.ts";
 import { Bars } from "./bars.tsx";
@@ -111,8 +112,8 @@ function storageBars(
   }));
   return (
     <Bars bars={bars} format={bytesText} limit={`Room for ${bytesText(roomBytes)}`}>
-      One shard holds {bytesText(capacityOf(box).bytes ?? 0)}.{" "}
-      <BoxSizing key={box.name} box={box} />
+      One shard holds {bytesText(capacityOf(box).bytes ?? 0)}, and kata fills at most{" "}
+      {percent(TARGET_FULLNESS)} of it. <BoxSizing key={box.name} box={box} />
     </Bars>
   );
 }

@@ -1,12 +1,14 @@
 import type { Blueprint, Route } from "../../calculate/blueprint.ts";
 import type { Assumption } from "../../design/assumption.ts";
 import { consumerOf, type Hop, stepOf } from "../../design/design.ts";
+import type { WrittenColumn, WrittenEntity } from "../../design/written-entity.ts";
 import type { Finding } from "../../rules/check.ts";
+import { hasName } from "../../rules/tables/picked-fields.ts";
 import { stepTableOf } from "../../rules/tables/step-columns.ts";
 import { columnsOf, uniqueKeys } from "../../rules/tables/unique-keys.ts";
 import { STATUS } from "../../rules/writes/attribute-columns.ts";
 import { callerKeyOf, mentionsCaching } from "../../sheet/implied-attributes.ts";
-import { isRowId } from "../../sheet/tables/column-kinds.ts";
+import { isId, isRowId } from "../../sheet/tables/column-kinds.ts";
 import { purposeOf } from "../../text/field-purpose.ts";
 import { isSameName, nameWords } from "../../text/names.ts";
 
@@ -56,15 +58,18 @@ function earlierSteps({ route, hop }: SilentStep): string[] {
 }
 
 /** The idempotency key that a unique column shows: the client's key, or the ID of a row that was written before. */
-function keyInTable({ blueprint, route, hop }: SilentStep): Candidate[] {
+function keyInTable(step: SilentStep): Candidate[] {
+  const { blueprint, route, hop } = step;
   const table = stepTableOf(blueprint, hop)?.table;
   if (hop.verb !== "write" || table === undefined || hop.attributes.mode === "add") return [];
   if (route.task?.isInternal === false && consumerOf(hop) === undefined) {
     const input = blueprint.design.keys.operations.get(route.task.operation ?? "")?.input ?? "";
     const creates = blueprint.data(hop.name).writtenBy.includes(route.request ?? "");
     if (creates && callerKeyOf(hop, table, input) !== undefined) return [read("caller")];
-    return insertsUniquePair(blueprint, hop) ? [read("row")] : [];
+    if (insertsUniquePair(blueprint, hop)) return [read("row")];
+    return creates && isUniqueByInput(step, table) ? [read("caller")] : [];
   }
+  if (isUniqueByInput(step, table)) return [read("row")];
   const keys = table.keys.filter(({ kind }) => kind === "primary" || kind === "unique");
   for (const earlier of route.hops.slice(0, route.hops.indexOf(hop))) {
     const source = earlier.verb === "write" ? stepTableOf(blueprint, earlier)?.table : undefined;
@@ -74,6 +79,21 @@ function keyInTable({ blueprint, route, hop }: SilentStep): Candidate[] {
     if (keys.some(({ columns }) => isSameName(columns.join(), id))) return [read("row")];
   }
   return [];
+}
+
+/** Whether a unique key consists of what a retry repeats: fields of the request, and perhaps the user. */
+function isUniqueByInput({ blueprint, route, hop }: SilentStep, table: WrittenEntity): boolean {
+  const { operations } = blueprint.design.pickable;
+  const { inputs = [] } = operations.get(route.task?.operation ?? "") ?? {};
+  const { guard, column } = hop.attributes;
+  // A bare `id` in a path may be a parent's. Content, such as a name, counts only if the step relies on its constraint.
+  const isSent = (it: WrittenColumn): boolean =>
+    hasName(inputs, it.name) && !isSameName(it.name, "id") && (guard === "unique" || isId(it));
+  return uniqueKeys(table).some((key) => {
+    const columns = columnsOf(table, key).filter(({ name }) => purposeOf(name) !== "user");
+    const isMeant = column === undefined || hasName(key.columns, column);
+    return isMeant && columns.length > 0 && columns.every(isSent);
+  });
 }
 
 /** Whether a write inserts a row that is unique by the IDs of other rows, as a review is by its user and its business. */

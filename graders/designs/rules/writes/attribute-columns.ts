@@ -38,7 +38,7 @@ const CHANGING =
   /^(?:hold|holder|held|lease|leased|lock|locked|claimed|reserved|reservation|assigned|worker|expire|expiry|until|next|last|latest|current|highest|count|sum|balance|remaining|refunded|refilled|used|score)$/;
 /** The names for who has a row, when it is due next, or when it was taken: `owner`, `run_at`, `accepted_by`. */
 const TAKEN =
-  /^(?:owner|assignee|due|execut|run|fire|schedule|trigger|(?!created|requested|posted)\w+(?:ed|en|old)(?:at|by)$)/;
+  /^(?:owner|assignee|due|execut|run|fire|schedule(?!$|id$)|trigger|(?!created|requested|posted|inserted|added|submitted|placed)\w+(?:ed|en|old)(?:at|by)$)/;
 const OFFSET = /^(?:offset|checkpoint|position|lsn|seq|sequence|watermark|cursor|batch)$/;
 
 /** Finds the steps whose guard, key or state has no column in their table. */

@@ -1,0 +1,28 @@
+import type { Blueprint, Route } from "../../calculate/blueprint.ts";
+import { type Hop, isOneMessage } from "../../design/design.ts";
+import { commitTogether } from "../../design/retry-keys.ts";
+import { isInForce } from "../../task/editions/editions.ts";
+import { nameWords } from "../../text/names.ts";
+import { STATUS } from "./attribute-columns.ts";
+
+export const WEAK_KEYS = ["none", "fresh", "lookup"] as const;
+
+/**
+ * Whether a write commits together with the change of an earlier row to done, which can succeed only once.
+ * That is no help if a retry opens a second such row.
+ */
+export function closesRow({ edition }: Blueprint, { task, hops }: Route, hop: Hop): boolean {
+  if (hop.attributes.key !== undefined) return false;
+  const writes = hops.filter(({ verb, branch }) => verb === "write" && branch !== "rare");
+  return writes.some((closing) => {
+    const { guard, state, mode, column = task?.compares?.[closing.name]?.[0] } = closing.attributes;
+    const opening = writes.find(({ name, line }) => name === closing.name && line < closing.line);
+    if (guard !== "state" || opening === undefined) return false;
+    if (WEAK_KEYS.some((key) => key === opening.attributes.key)) return false;
+    if (state === "done" && isOneMessage(closing, hop)) return true;
+    if (!isInForce({ sinceEdition: 4 }, edition)) return false;
+    const testsStatus = nameWords(column ?? "status").some((word) => STATUS.test(word));
+    const changesStatus = testsStatus && state !== "pending" && mode !== "add";
+    return changesStatus && closing.from === hop.from && commitTogether(closing, hop, writes);
+  });
+}
