@@ -94,7 +94,18 @@ test("the editor stays at its step when the lines above shift", () => {
   expect(screen.getByLabelText<HTMLInputElement>("Step").value).toContain("with a lock");
 });
 
-test("a dispute is stored, earns nothing, and can be withdrawn", () => {
+test("Next opens a challenge that has passed with help while another was open", () => {
+  const overloaded = setBoxCell(OURS, "Socket servers", "machines", "3");
+  renderReview("uber", `${overloaded}\n## Challenges\n\nhelp tripEnds\n`);
+  fill("Machines", "90");
+  fireEvent.submit(screen.getByLabelText("Machines"));
+  click(/^Next $/);
+  expect(openChallenge()).toEqual(["A trip ends while payments are down", "Passed with help"]);
+  click(/^Next $/);
+  expect(textOf(".result-count")).toContain("1 with help");
+});
+
+test("a dispute is stored, changes no state, and can be withdrawn", () => {
   const text = renderReview("uber", SILENT);
   click("kata misread something");
   fill(/^Is kata still wrong/, "One matcher owns each city.");

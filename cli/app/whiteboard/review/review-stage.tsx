@@ -39,7 +39,12 @@ function Challenges(): ReactElement {
     viewOf(agenda.find(({ id }) => id === ui.challenge) ?? unsettled[0]),
   );
   const entry = agenda.find(({ id }) => id === view.entry);
-  const next = unsettled.find((it) => it !== entry && !skipped.includes(it.id));
+  // One suggested change can pass further challenges, whose ideas the user must still get to see.
+  const passed = agenda.filter(({ state }) => state === "passed");
+  const [seen, setSeen] = useState(passed.map(({ id }) => id));
+  if (entry?.state === "passed" && !seen.includes(entry.id)) setSeen([...seen, entry.id]);
+  const unseen = passed.find(({ id, challenge }) => challenge?.withHelp && !seen.includes(id));
+  const next = unseen ?? unsettled.find((it) => it !== entry && !skipped.includes(it.id));
   // Only a challenge has something to show once it is settled.
   if (view.hadItems && entry?.challenge === undefined && !entry?.items[0]) setView(viewOf(next));
   const item = entry?.items[view.itemIndex ?? 0] ?? entry?.items[0];
