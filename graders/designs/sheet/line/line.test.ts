@@ -123,6 +123,8 @@ test.each<[string | number, string, string, string[]]>([
 });
 
 test.each<[string | number, string, string, string[]]>([
+  ["entry", "call keep a connection open", "Client->>API: hold", []],
+  ["entry", "persistent connection", "Client->>API: hold", []],
   ["write", "5s TTL", "write drivers [ttl=5s]\n", []],
   ["write", "expire after 30s so no lock stays", "[ttl=30s] expire after 30s so", ["left-out"]],
   ["write", "upsert on id", "[mode=overwrite, key=by:id]", []],

@@ -13,6 +13,8 @@ import { lineOf, type LinePlace, PLACEHOLDER, printLine } from "./step-line.ts";
 
 const SAME_TRANSACTION =
   /\b(?:in )?(?:the same|one|a single|same) (?:\w+ )?(?:transaction|txn|tx|commit)\b/i;
+const OPEN_CONNECTION =
+  /\b(?:(?:persistent|open|long-lived) connection|connection open|web ?sockets?|SSE)\b/i;
 const NEXT_ATTEMPT =
   /((?:^|(?<=,))[^,]*(?:\d ?s|time[sd]? ?out|no (?:answer|response|reply)).*\b(?:(?:try|ask|offer|move|go|then)\b.* (?:next|another)|re-?offer|resend|move on)\b.*)/i;
 /** The usual amounts for techniques that engineers name without one. */
@@ -39,6 +41,9 @@ export function translateLine(
   const isAppended = old !== "" && [" ", ","].some((it) => typed.startsWith(old + it));
   const own = isAppended ? typed.slice(old.length).replace(/^[ ,]+/, "") : typed.replace(ARROW, "");
   const [head = ""] = ARROW.exec(typed) ?? [];
+  const isHeld = head === "" && old === "call" && OPEN_CONNECTION.test(own);
+  if (isHeld && own.search(NEGATION) < 0 && !HEDGE.test(own))
+    return applyLine(`hold [] ${commentOf(own)}`, start);
   const repeated = head === "" && /^(?:push|deliver|$)/.test(old) && repeatPush(own, start);
   if (repeated) return repeated;
   const isRewritten = head !== "" || (!isAppended && readOperation(own, start) !== undefined);
