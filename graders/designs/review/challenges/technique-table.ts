@@ -47,6 +47,7 @@ const TABLE = `
   graceful degradation, fallback, failing open | | When a call fails, the request goes on with a simpler result. | Users get a worse result, and the outage is easy to overlook.
   hedged request, hedged requests | | A slow call is sent again to another replica, and the first response wins. | The extra calls add load.
   timeout | | The caller stops waiting after a set time, so slow calls cannot pile up. | The call may still succeed, and the caller will not know.
+  in-memory store, in-memory | | Data that changes often and may be lost stays in memory, so no write waits for a disk. | A crash loses the data until it is written again.
   sharding | | The rows are split into shards by one column, the partition key, which should spread the load evenly. | A request that does not know the key must ask every shard.
   replication | failover | Several machines hold the same data, so another takes over when one dies. | Each copy costs money, and either slows writes or lags behind.`;
 

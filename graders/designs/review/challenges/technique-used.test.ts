@@ -18,6 +18,8 @@ test("names the technique that the steps show, even if the challenge lists anoth
     viralTweet: "cache-aside",
     serverDies: "change data capture",
   });
+  expect(namesIn("url-shortener")["clicks"]).toBe("batching");
+  expect(namesIn("uber")["positions"]).toBe("in-memory store");
   expect(namesIn("payments")).toMatchObject({
     noAnswer: "recovery job",
     ledger: "transactional outbox",

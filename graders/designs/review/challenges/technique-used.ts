@@ -28,14 +28,18 @@ export function techniqueUsed(
   const main = nearby.filter((it) => covers[0] && isCovered(it, covers[0]));
   // The first guard that two rivals meet decides their race.
   const guards = main.filter(({ prevents }) => prevents.includes("race"));
-  const [guard] = guards.toSorted((a, b) => a.hop.line - b.hop.line);
-  if (guard && covers[0]?.findings[0] === "race") return guard;
-  for (const listed of techniques) {
+  const contested = guards.filter(({ route, hop }) => route.task?.contested.includes(hop.name));
+  const [guard] = (contested.length > 0 ? contested : guards).toSorted(
+    (a, b) => a.hop.line - b.hop.line,
+  );
+  const mainFailure = covers[0]?.findings[0] ?? "";
+  if (guard && mainFailure === "race") return guard;
+  const listedUses = techniques.flatMap((listed) => {
     const named = nearby.filter(({ terms }) =>
       terms.some((it) => ` ${listed} `.includes(` ${it} `)),
     );
-    const use = named.find((it) => covers.some((cover) => isCovered(it, cover))) ?? named[0];
-    if (use) return use;
-  }
-  return main[0];
+    return named.find((it) => covers.some((cover) => isCovered(it, cover))) ?? named[0] ?? [];
+  });
+  const remedy = listedUses.find((it) => main.includes(it) && it.prevents.includes(mainFailure));
+  return remedy ?? listedUses[0] ?? main[0];
 }

@@ -34,6 +34,7 @@ function shownBy(
   const hasOutbox = route.hops.some((it) => it.name === "outbox" && it.to === from);
   const isCached = isRead && blueprint.fallbackOf(hop) !== undefined;
   const isFilled = route.hops.some((it) => it.to === to && stepOf(it) === `write ${name}`);
+  const isOnDisk = blueprint.hops.some((it) => it.name === name && isDurableWrite(it));
   // Fan-out is a choice only where a request can read a prepared list instead of many rows.
   const count = blueprint.countOf(route, hop);
   const isCheaper = (way: Route["way"], other: Route["way"], step: string): boolean =>
@@ -62,6 +63,7 @@ function shownBy(
     "read cache": isCached && !isFilled && to.kind === "cache",
     batching: isWrite && isTimed && !isJob && hop.parent !== undefined,
     "background job": isJob,
+    "in-memory store": isWrite && to.kind === "cache" && !isOnDisk && name in blueprint.task.data,
     sharding: shards > 1 && blueprint.design.partitions.get(to)?.byData.has(name) === true,
     replication: copies > 1 && isDurableWrite(hop),
   };

@@ -22,3 +22,10 @@ test("changing a table drops only the answers about what that table lacks", () =
     ),
   ).toBe(sheet(changed, ...kept));
 });
+
+test("typing a status drops the stored status", () => {
+  const answer = "// getUrl: the status is 301";
+  const before = `GET /:code -> redirect\n${answer}`;
+  expect(withoutStaleAnswers(before, before.replace("redirect", "302"))).not.toContain(answer);
+  expect(withoutStaleAnswers(before, `POST /urls -> 201\n${before}`)).toContain(answer);
+});

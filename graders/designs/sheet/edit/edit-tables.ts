@@ -3,6 +3,7 @@ import { memoized } from "../../text/memoized.ts";
 import { isSameName } from "../../text/names.ts";
 import { numberLines } from "../../text/numbered-line.ts";
 import { isAnswerLine } from "../answers/is-answer-line.ts";
+import { API_NOTE } from "../api/api-note.ts";
 import { blockText } from "../document/split-blocks.ts";
 import { readAnswer } from "../tables/answer-lines.ts";
 import { readEntities } from "../tables/parse-entities.ts";
@@ -65,9 +66,14 @@ export function writeTable(
   return { text: setFenceBody(text, model, body), place: { line, length: added.length } };
 }
 
-/** Drops the answers that say what a table lacks, if an edit has changed that table. kata asks again if it must. */
+/** Drops the answers that say what a changed table lacks, or give a status where an edit has typed one of its class. kata asks again if it must. */
 export function withoutStaleAnswers(before: string, after: string): string {
   const isCurrent = (line: string): boolean => {
+    const [, , about, , status = ""] = API_NOTE.exec(line) ?? [];
+    if (about === "status" && /^\d{3}$/.test(status)) {
+      const typed = new RegExp(`(?:->|→).*\\b${status[0]}\\d\\d\\b`);
+      return after.split(typed).length <= before.split(typed).length;
+    }
     const answer = readAnswer(line.replace(/^\W+/, ""), 0);
     if (answer?.table === undefined) return true;
     const isLack =

@@ -22,10 +22,18 @@ import { requestOf } from "../headline-of.ts";
 /** By the name of each of our boxes, its name on the user's board. Steps bypass a box that has none. */
 type Names = ReadonlyMap<string, string>;
 
+/** What a change takes from our design. */
+export interface Borrowed {
+  readonly routes: Route[];
+  readonly names: Names;
+  /** The data and providers whose steps are left out. */
+  readonly omitted?: string[];
+}
+
 const ARROW = /^(\s*)[^:]+?(--?(?:>>|\)))[^:]+/;
 
-/** The sheet with more and more of our design in the user's names: a job, a request, and related requests. */
-export function* borrowedRoutes(failure: Failure, text: string): Generator<string> {
+/** More and more of our design in the user's names: a job, a request, and related requests. */
+export function* borrowedRoutes(failure: Failure, text: string): Generator<Borrowed> {
   const { blueprint, ours, finding } = failure;
   const [shared, separate] = [boxNames(failure, text, true), boxNames(failure, text, false)];
 
@@ -40,10 +48,37 @@ export function* borrowedRoutes(failure: Failure, text: string): Generator<strin
   const singles = [...new Set([...failing, ...others])].map((it) => [it]);
   const groups = singles.map((it) => withPartners(failure, it, all));
   for (const routes of [...singles, ...groups.toSorted((a, b) => a.length - b.length)])
-    yield withRoutes(failure, text, routes, shared);
+    yield { routes, names: shared };
   for (const routes of [failing, related, [...related, ...jobs], all])
     for (const names of [shared, separate])
-      yield withRoutes(failure, text, withPartners(failure, routes, all), names);
+      yield { routes: withPartners(failure, routes, all), names };
+}
+
+/** Drops the side data and the routes that a fix works without, and lets the user's boxes do the work of new ones. */
+export function trimmed(
+  { blueprint }: Failure,
+  whole: Borrowed,
+  works: (it: Borrowed) => boolean,
+): Borrowed {
+  let least = { omitted: [], ...whole };
+  const attempt = (less: Partial<Borrowed>): void => {
+    if (works({ ...least, ...less })) least = { ...least, ...less };
+  };
+  for (const name of new Set(whole.routes.flatMap(({ hops }) => hops.map(targetOf))))
+    if (name && !(name in blueprint.task.data)) attempt({ omitted: [...least.omitted, name] });
+  for (const route of whole.routes.toReversed())
+    attempt({ routes: least.routes.filter((it) => it !== route) });
+  const hops = least.routes.flatMap((it) => it.hops);
+  for (const { name, kind } of new Set(hops.flatMap(({ from, to }) => [from, to]))) {
+    const own = blueprint.design.boxes.filter((it) => it.kind === kind).map((it) => it.name);
+    if (own[0] && kind !== "external" && !own.includes(least.names.get(name) ?? own[0]))
+      attempt({ names: new Map(least.names).set(name, own[0]) });
+  }
+  return least;
+}
+
+function targetOf({ name, to }: Hop): string {
+  return to.kind === "external" ? to.name : name;
 }
 
 /** The sheet with the data of the failing step or store in the kind of store that our design uses. */
@@ -156,9 +191,11 @@ function boxNames(failure: Failure, text: string, mayShare: boolean): Names {
   return names;
 }
 
-function withRoutes(failure: Failure, sheet: string, routes: Route[], names: Names): string {
+export function withRoutes(failure: Failure, sheet: string, borrowed: Borrowed): string {
   const { blueprint, subject } = failure;
-  const data = routes.flatMap(({ hops }) => hops.map(({ name }) => name));
+  const { routes, names, omitted = [] } = borrowed;
+  const kept = routes.flatMap(({ hops }) => hops.filter((it) => !omitted.includes(targetOf(it))));
+  const data = kept.map(({ name }) => name);
   let text = withDataMoved(failure, sheet, data, names);
   const outline = ({ request, hops }: Route): string => request ?? hops.map(stepOf).join();
   for (const route of routes) {
@@ -169,12 +206,18 @@ function withRoutes(failure: Failure, sheet: string, routes: Route[], names: Nam
     const lines: (string | undefined)[] = fenceBody(answer, ourFence).split("\n");
     for (const { line, from, to } of diagram.steps) {
       const caller = diagram.steps.findLast((it) => it.line < line && it.to === from)?.from ?? "";
-      const step = withArrow(
+      let step = withArrow(
         lineAt(answer, line),
         names.get(from) ?? names.get(caller),
         names.get(to),
       );
-      lines[line - ourFence.line] = names.has(to) ? withOwnData(blueprint, step) : undefined;
+      // Routing by a registry needs the lookup in the step before.
+      if (lines[line - ourFence.line - 1] === undefined)
+        step = step.replace("[route=registry]", "[]");
+      const isOmitted =
+        route.hops.some((it) => it.line === line) && kept.every((it) => it.line !== line);
+      lines[line - ourFence.line] =
+        names.has(to) && !isOmitted ? withOwnData(blueprint, step) : undefined;
     }
     const body = lines.filter((it) => it !== undefined).join("\n");
     const own = blueprint.routes.find((it) => outline(it) === outline(route));

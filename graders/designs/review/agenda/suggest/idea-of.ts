@@ -11,6 +11,7 @@ export function ideaOf(
   after: Calculation,
   { rule, topic, challenge }: Partial<ReportedFinding> = {},
 ): Technique | undefined {
+  if (rule === "step-missing") return undefined;
   const old = new Set(techniquesIn(before).map(keyOf));
   // kata replicates every new store, so replication is rarely the point of a change.
   const added = techniquesIn(after).filter(

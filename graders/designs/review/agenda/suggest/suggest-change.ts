@@ -25,7 +25,14 @@ import { blueprintFor } from "../../verdict/blueprint-for.ts";
 import type { Technique } from "../../challenges/technique-table.ts";
 import { ideaOf } from "./idea-of.ts";
 import { borrowedParts } from "./borrow-parts.ts";
-import { borrowedRoutes, movedData, partitioned, withJob } from "./borrow-routes.ts";
+import {
+  borrowedRoutes,
+  movedData,
+  partitioned,
+  trimmed,
+  withJob,
+  withRoutes,
+} from "./borrow-routes.ts";
 
 /** A change to the user's own design that settles an item. */
 export interface SuggestedChange {
@@ -35,6 +42,11 @@ export interface SuggestedChange {
   /** What a larger change takes from our design. */
   readonly borrows?: "store" | "steps";
   readonly idea?: Technique | undefined;
+}
+
+interface Candidate extends SuggestedChange {
+  /** The sheet with as little of the change as still works. */
+  readonly trim?: (works: (sheet: string) => boolean) => string;
 }
 
 interface Outcome extends DesignVerdict {
@@ -58,23 +70,28 @@ export function suggestChange(
   const text = sheet.replaceAll("\r\n", "\n");
   const before = outcomeOf(subject, text, item);
   const tried = new Set([text]);
-  for (const change of changesFor(subject, text, item)) {
-    const changedSheet = withoutStaleAnswers(text, change.changedSheet);
+  for (const { trim, ...change } of changesFor(subject, text, item)) {
+    let changedSheet = withoutStaleAnswers(text, change.changedSheet);
     if (tried.has(changedSheet)) continue;
     tried.add(changedSheet);
     const after = outcomeOf(subject, changedSheet, item);
     if (!settles(item, change, before, after)) continue;
+    const works = (smaller: string): boolean => {
+      const outcome = outcomeOf(subject, smaller, item);
+      return settles(item, change, before, outcome) && !addsFlaw(outcome, [before, after]);
+    };
+    if (trim) changedSheet = trim(works);
     const idea = ideaOf(
       calculateSheet(subject, readSheet(text).worksheet),
       calculateSheet(subject, readSheet(changedSheet).worksheet),
-      item.findings[0],
+      item.failure?.finding.rule === "step-missing" ? item.failure.finding : item.findings[0],
     );
     return { ...change, idea, changedSheet: editAsLf(sheet, () => changedSheet) };
   }
   return undefined;
 }
 
-function* changesFor(subject: Subject, text: string, item: OpenItem): Generator<SuggestedChange> {
+function* changesFor(subject: Subject, text: string, item: OpenItem): Generator<Candidate> {
   // Only the user knows what their names mean.
   if (item.kind !== "trace" && isAboutMeaning(item)) return;
   const sheet = readSheet(text).worksheet;
@@ -120,8 +137,21 @@ function* changesFor(subject: Subject, text: string, item: OpenItem): Generator<
   if (failure === undefined) return;
   if (!isWritten)
     for (const changedSheet of movedData(failure, text)) yield { changedSheet, borrows: "store" };
-  for (const changedSheet of borrowedRoutes(failure, text))
-    yield { changedSheet, borrows: "steps" };
+  for (const whole of borrowedRoutes(failure, text)) {
+    const write = (borrowed = whole): string => withRoutes(failure, text, borrowed);
+    yield {
+      changedSheet: write(),
+      borrows: "steps",
+      trim: (works) => write(trimmed(failure, whole, (it) => works(write(it)))),
+    };
+  }
+}
+
+function addsFlaw(outcome: Outcome, others: Outcome[]): boolean {
+  const known = others.flatMap((it) => it.findings.map(flawOf));
+  if (others.every((it) => countOnTrust(outcome) > countOnTrust(it))) return true;
+  if (!outcome.isComputed && others.some((it) => it.isComputed)) return true;
+  return outcome.findings.some((it) => it.isGate && !known.includes(flawOf(it)));
 }
 
 /** What to find remedies for. A request can lack a step without a finding of its own. */
@@ -153,8 +183,9 @@ function settles(
   after: Outcome,
 ): boolean {
   if (after.problems.length > 0) return false;
-  if (before.isComputed && (!after.isComputed || countOnTrust(after) > countOnTrust(before)))
-    return false;
+  // A pass allows one claim on the user's word, which beats replacing more of their design.
+  const maxOnTrust = Math.max(countOnTrust(before), change.borrows === "steps" ? 1 : 0);
+  if (before.isComputed && (!after.isComputed || countOnTrust(after) > maxOnTrust)) return false;
   const growth = (isCounted: (it: ReportedFinding) => boolean): number =>
     after.findings.filter(isCounted).length - before.findings.filter(isCounted).length;
   if (!change.borrows && growth(({ rule }) => rule === "confirm-shard-key") > 0) return false;
