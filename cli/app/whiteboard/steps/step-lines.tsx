@@ -9,7 +9,7 @@ import {
 import { useWhiteboard } from "../state/whiteboard.ts";
 import { dialectOf } from "../text/dialect.ts";
 import { unescaped } from "../text/edit-message.ts";
-import { listSteps } from "../trace/listed-steps.ts";
+import { listSteps } from "./listed-steps.ts";
 import { StepEditor } from "./step-editor.tsx";
 
 /** A highlight on the step at a line of the sheet. */

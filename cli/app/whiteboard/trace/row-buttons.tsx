@@ -2,7 +2,7 @@ import type { ReactElement } from "react";
 import { type Access, parseMessage } from "../../../../graders/designs/index.ts";
 import { Icon } from "../../controls/icon.tsx";
 import { RowName } from "../board/box-face.tsx";
-import type { ListedStep } from "./listed-steps.ts";
+import type { ListedStep } from "../steps/listed-steps.ts";
 import type { Tracer } from "./use-tracer.ts";
 
 const VERBS: readonly Access["verb"][] = ["delete", "read", "write"];

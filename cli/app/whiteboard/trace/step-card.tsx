@@ -4,7 +4,7 @@ import { useDispatch } from "../state/use-ui.ts";
 import { useWhiteboard } from "../state/whiteboard.ts";
 import { StepEditor } from "../steps/step-editor.tsx";
 import { dialectOf } from "../text/dialect.ts";
-import { callerKey } from "./listed-steps.ts";
+import { callerKey } from "../steps/listed-steps.ts";
 import { TraceCard } from "./trace-card.tsx";
 
 interface Props {

@@ -1,6 +1,6 @@
 import { type ReactElement, useEffect, useRef } from "react";
 import { useDispatch } from "../state/use-ui.ts";
-import type { ListedStep } from "./listed-steps.ts";
+import type { ListedStep } from "../steps/listed-steps.ts";
 
 /** How much of the earlier steps stays in view. */
 const MARGIN_PX = 36;

@@ -3,7 +3,7 @@ import { type ArrowLook, plainArrows } from "../board/arrow-look.ts";
 import { badgeOf } from "../board/step-labels.ts";
 import { isSameLink, type Link } from "../layout/link.ts";
 import type { Whiteboard } from "../state/whiteboard.ts";
-import type { ListedStep } from "./listed-steps.ts";
+import type { ListedStep } from "../steps/listed-steps.ts";
 import type { Tracer } from "./use-tracer.ts";
 import { WAY_LETTERS } from "./way-words.ts";
 

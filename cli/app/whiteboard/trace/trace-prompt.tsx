@@ -2,7 +2,7 @@ import type { ReactNode } from "react";
 import { clicksInFront, type Diagram } from "../../../../graders/designs/index.ts";
 import { useWhiteboard } from "../state/whiteboard.ts";
 import { Chips } from "./chips.tsx";
-import type { ListedStep } from "./listed-steps.ts";
+import type { ListedStep } from "../steps/listed-steps.ts";
 import type { Tracer } from "./use-tracer.ts";
 
 interface Props {

@@ -10,7 +10,7 @@ import { isSameLink } from "../layout/link.ts";
 import { useDispatch } from "../state/use-ui.ts";
 import { useWhiteboard } from "../state/whiteboard.ts";
 import { dialectOf } from "../text/dialect.ts";
-import { listSteps } from "./listed-steps.ts";
+import { listSteps } from "../steps/listed-steps.ts";
 import { type Panel, RequestDock } from "./request-dock.tsx";
 import { orderedDiagrams, untracedRequests } from "./requests.ts";
 import { RowButtons } from "./row-buttons.tsx";

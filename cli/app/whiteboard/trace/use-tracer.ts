@@ -18,7 +18,7 @@ import { keepingPlaces } from "../layout/keep-places.ts";
 import { useDispatch } from "../state/use-ui.ts";
 import { useWhiteboard } from "../state/whiteboard.ts";
 import { dialectOf } from "../text/dialect.ts";
-import { callerKey } from "./listed-steps.ts";
+import { callerKey } from "../steps/listed-steps.ts";
 import { assumptionOf, noticeOf } from "./way-words.ts";
 
 /** The interaction in progress. It is reset when a step is added, removed or selected. */

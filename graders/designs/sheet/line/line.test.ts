@@ -123,8 +123,8 @@ test.each<[string | number, string, string, string[]]>([
 });
 
 test.each<[string | number, string, string, string[]]>([
-  ["entry", "call keep a connection open", "Client->>API: hold", []],
-  ["entry", "persistent connection", "Client->>API: hold", []],
+  ["entry", "call keep a connection open", "Client->>API: hold", ["comment"]],
+  ["entry", "persistent connection", "Client->>API: hold", ["comment"]],
   ["write", "5s TTL", "write drivers [ttl=5s]\n", []],
   ["write", "expire after 30s so no lock stays", "[ttl=30s] expire after 30s so", ["left-out"]],
   ["write", "upsert on id", "[mode=overwrite, key=by:id]", []],

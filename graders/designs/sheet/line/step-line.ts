@@ -43,7 +43,7 @@ export interface StepLine {
 /** A slot that the user has yet to fill. */
 export const PLACEHOLDER: RegExp = /<(column|name|duration|number|percent)>/;
 /** The operations for which no caller waits, so that a line need not say so. */
-export const NEVER_AWAITED: readonly string[] = ["deliver", "relay", "push"];
+const NEVER_AWAITED: readonly string[] = ["deliver", "relay", "push"];
 
 /** What the step at a place says. Empty for a new step. */
 export function lineOf({ text, subject, dialect, diagram, at: step }: LinePlace): StepLine {
