@@ -69,7 +69,9 @@ function keyInTable(step: SilentStep): Candidate[] {
     if (insertsUniquePair(blueprint, hop)) return [read("row")];
     return creates && isUniqueByInput(step, table) ? [read("caller")] : [];
   }
-  if (isUniqueByInput(step, table)) return [read("row")];
+  // A unique key stops a second insert, but not a second update of the same row.
+  const inserts = hop.attributes.guard === "unique" || hop.attributes.mode === "insert";
+  if (inserts && isUniqueByInput(step, table)) return [read("row")];
   const keys = table.keys.filter(({ kind }) => kind === "primary" || kind === "unique");
   for (const earlier of route.hops.slice(0, route.hops.indexOf(hop))) {
     const source = earlier.verb === "write" ? stepTableOf(blueprint, earlier)?.table : undefined;
