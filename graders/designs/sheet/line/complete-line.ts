@@ -48,6 +48,7 @@ export function completeLine(written: string, place: LinePlace): Completion[] {
     (slot
       ? namesFor(typed.replace(PLACEHOLDER, "_"), place)
       : [
+          ...columnsFor(typed, line, place),
           ...boxesFor(typed, line, place),
           ...phrasesFor(typed, line, place),
           ...operationsFor(typed, place),
@@ -59,7 +60,8 @@ export function completeLine(written: string, place: LinePlace): Completion[] {
         found.every(({ label }) => label !== it.label),
       ),
     );
-  return found.map((it) => ({ ...it, line: inStandardForm(it.line, place) }));
+  const distinct = found.filter((it) => found.find(({ label }) => label === it.label) === it);
+  return distinct.map((it) => ({ ...it, line: inStandardForm(it.line, place) }));
 }
 
 /** Every phrase for the attribute in question. Alphabetical, so that the order gives no answer away. */
@@ -102,6 +104,27 @@ function replaceLast(text: string, old: string, replacement: string): string {
 
 function continues(name: string, begun: string): boolean {
   return ` ${name}`.toLowerCase().includes(` ${begun.toLowerCase()}`);
+}
+
+/** The user's columns, once the line has reached a phrase's column, as in "only if sta". */
+function columnsFor(
+  typed: string,
+  { unread: [unread] }: TypedLine,
+  place: LinePlace,
+): Completion[] {
+  if (unread === undefined) return [];
+  const { words, part } = unread;
+  const found: Completion[] = [];
+  for (const { text, verbs } of PHRASES) {
+    const [lead = "", tail] = text.split(" {column}");
+    if (tail === undefined || !verbs.includes(part.verb) || !words.startsWith(lead)) continue;
+    for (const { label: column, detail } of ownNames(part, place, false)) {
+      const label = `${lead} ${column}${tail}`;
+      if (label.startsWith(words))
+        found.push({ label, detail, line: replaceUnread(typed, words, label) });
+    }
+  }
+  return found;
 }
 
 function boxesFor(typed: string, line: TypedLine, place: LinePlace): Completion[] {

@@ -125,6 +125,7 @@ test.each<[string | number, string, string, string[]]>([
 test.each<[string | number, string, string, string[]]>([
   ["entry", "call keep a connection open", "Client->>API: hold", ["comment"]],
   ["entry", "persistent connection", "Client->>API: hold", ["comment"]],
+  ["trip", "commit together or not at all", "commit=together", []],
   ["write", "5s TTL", "write drivers [ttl=5s]\n", []],
   ["write", "expire after 30s so no lock stays", "[ttl=30s] expire after 30s so", ["left-out"]],
   ["write", "upsert on id", "[mode=overwrite, key=by:id]", []],
@@ -168,6 +169,13 @@ test("the attribute in question decides between phrases, and is offered for unkn
     completeLine("write drivers very carefully", place).map(({ line }) => stored(line)),
   ).toEqual(["write drivers [commit=separate]", "write drivers [commit=together]"]);
   expect(completeLine("write drivers ", place)).toEqual([]);
+});
+
+test.for([
+  ["only if", "only if id is unchanged"],
+  ["only if sta", "only if status is unchanged"],
+])("%s is completed with the user's columns", ([typed, first]) => {
+  expect(completeLine(`write drivers ${typed}`, placeAt("write"))[0]?.label).toBe(first);
 });
 
 test("words without a phrase can be a comment", () => {

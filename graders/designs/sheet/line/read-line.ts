@@ -48,6 +48,7 @@ export function withoutIdioms(typed: string): string {
       /\b(?:send|pass|include|attach|forward|reuse) ([\w ]+?id)\b[^,;]* so (?![^,;]*(?:not|n't) dedup)[^,;]*(?:dedup|duplicate|idempot|twice|double)[^,;]*/i,
       "dedupe on $1",
     )
+    .replace(/\b(?:commit )?together or not at all/i, "in the same transaction")
     .replace(/\bon conflict ?\((\w+)\) do nothing/i, ", only if absent, dedupe on $1")
     .replace(
       /\b(?:atomically|together) with (?=the (?!lua|script))/i,
