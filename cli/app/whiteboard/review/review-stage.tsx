@@ -1,5 +1,10 @@
 import { type ReactElement, useState } from "react";
-import { type AgendaEntry, REQUESTS_ENTRY } from "../../../../graders/designs/index.ts";
+import {
+  type AgendaEntry,
+  type OpenItem,
+  type ReportedFinding,
+  REQUESTS_ENTRY,
+} from "../../../../graders/designs/index.ts";
 import { Button } from "../../../ui/parts/button.tsx";
 import { EditableCanvas } from "../draw/editable-canvas.tsx";
 import { ColumnFrame, PALETTE_PX } from "../frame/column-frame.tsx";
@@ -49,11 +54,9 @@ function Challenges(): ReactElement {
   if (view.hadItems && entry?.challenge === undefined && !entry?.items[0]) setView(viewOf(next));
   const item = entry?.items[view.itemIndex ?? 0] ?? entry?.items[0];
   const isExperiment = view.isExperiment === true;
-  const finding =
-    item?.findings.find(({ assumes }) => assumes) ?? item?.failure?.finding ?? item?.findings[0];
   const evidence = useEvidence({
     challenge: entry?.challenge,
-    finding,
+    finding: item && findingToShow(item),
     line: item?.line,
     isExperiment,
   });
@@ -131,6 +134,15 @@ function Challenges(): ReactElement {
       <EditableCanvas {...evidence.canvas} bottomPx={PALETTE_PX} isCompact />
     </ColumnFrame>
   );
+}
+
+/** One assumption can break several checks. A race, a retry or a crash has a replay, which shows the most. */
+function findingToShow({ findings, failure, line }: OpenItem): ReportedFinding | undefined {
+  const attacks = findings.filter(({ assumes }) => assumes !== undefined);
+  const replayed = attacks.find(
+    (it) => it.line === line && ["race", "retry", "crash"].includes(it.check),
+  );
+  return replayed ?? attacks[0] ?? failure?.finding ?? findings[0];
 }
 
 function needsWork({ items, isOptional, challenge }: AgendaEntry): boolean {

@@ -18,7 +18,7 @@ export function useRerunNotice(items: readonly OpenItem[]): string {
   const [last, setLast] = useState({ design, problems, notice: "" });
   const isSame = problems.join() === last.problems.join();
   if (design !== last.design || !isSame) {
-    let notice = isSame ? "your change did not fix this" : "ran again, with a new result";
+    let notice = isSame ? "your change did not fix this" : "ran again, and found another problem";
     if (
       problems.length < last.problems.length &&
       problems.every((it) => last.problems.includes(it))
