@@ -114,7 +114,7 @@ export const WORKSHEET_GRADE = {
     SET_OPTION,
     {
       flags: "--accept <id=line>",
-      help: 'claim a point for a line, as in "api.postTweet=102: your reason"; saved next to the file',
+      help: 'claim a point for a line, as in "api.postTweet=106: your reason"; saved next to the file',
       parse: collect,
     },
     { flags: "--reject <id>", help: "withhold credit for a point", parse: collect },
@@ -131,7 +131,7 @@ export const WORKSHEET_GRADE = {
   ],
   examples: [
     "kata worksheet grade worksheets/twitter.md",
-    "kata worksheet grade twitter --accept api.postTweet=102",
+    "kata worksheet grade twitter --accept api.postTweet=106",
   ],
 } as const satisfies Usage;
 
