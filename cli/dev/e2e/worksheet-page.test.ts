@@ -50,7 +50,6 @@ describe("a worksheet's page", IN_BROWSER, () => {
     }`);
     await board.dropFile("mine.md");
     await board.stage("Review").click();
-    await board.button("Result").click();
     await board.button("Show score").click();
     await board.expectTerminalGrade("mine.md");
     await expectText(page.locator(".review-result")).toContain("12K/s, which is too low");
