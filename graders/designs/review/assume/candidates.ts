@@ -9,6 +9,7 @@ import { columnsOf, uniqueKeys } from "../../rules/tables/unique-keys.ts";
 import { STATUS } from "../../rules/writes/attribute-columns.ts";
 import { callerKeyOf, mentionsCaching } from "../../sheet/implied-attributes.ts";
 import { isId, isRowId } from "../../sheet/tables/column-kinds.ts";
+import { isInForce } from "../../task/editions/editions.ts";
 import { purposeOf } from "../../text/field-purpose.ts";
 import { isSameName, nameWords } from "../../text/names.ts";
 
@@ -85,6 +86,7 @@ function keyInTable(step: SilentStep): Candidate[] {
 
 /** Whether a unique key consists of what a retry repeats: fields of the request, and perhaps the user. */
 function isUniqueByInput({ blueprint, route, hop }: SilentStep, table: WrittenEntity): boolean {
+  if (!isInForce({ sinceEdition: 4 }, blueprint.edition)) return false;
   const { operations } = blueprint.design.pickable;
   const { inputs = [] } = operations.get(route.task?.operation ?? "") ?? {};
   const { guard, column } = hop.attributes;
