@@ -7,11 +7,12 @@ import { readBoard } from "../edit/read-board.ts";
 import { findPhrases, NEGATION, stemsOf } from "../phrases/find-phrases.ts";
 import { type Phrase, PHRASES, phrasesFavoring, SLOT } from "../phrases/phrase-table.ts";
 import { applyLine } from "./apply-line.ts";
-import { columnsOf, parametersOf, storedIds } from "./own-names.ts";
+import { columnsOf } from "./own-names.ts";
 import { targetsOf } from "./place-step.ts";
 import { ARROW, readLine, tidyLine, type TypedLine, withoutReasons } from "./read-line.ts";
 import { dataAt, verbFor } from "./read-operation.ts";
-import { lineOf, type LinePart, type LinePlace, PLACEHOLDER, printLine } from "./step-line.ts";
+import { slotNames } from "./slot-names.ts";
+import { lineOf, type LinePlace, PLACEHOLDER, printLine } from "./step-line.ts";
 import { TIMING } from "./timing.ts";
 
 interface Completion {
@@ -118,7 +119,7 @@ function columnsFor(
   for (const { text, verbs } of PHRASES) {
     const [lead = "", tail] = text.split(" {column}");
     if (tail === undefined || !verbs.includes(part.verb) || !words.startsWith(lead)) continue;
-    for (const { label: column, detail } of ownNames(part, place, false)) {
+    for (const { label: column, detail } of slotNames(part, place, false)) {
       const label = `${lead} ${column}${tail}`;
       if (label.startsWith(words))
         found.push({ label, detail, line: replaceUnread(typed, words, label) });
@@ -186,7 +187,7 @@ export function phrasesFor(typed: string, line: TypedLine, place: LinePlace): Co
   const condition = words
     .replace(/.* where |\bas .*key\b/i, "")
     .replace(/(?<!\b(?:on|by))[ _]id\b/gi, "id");
-  const names = ownNames(part, place, true)
+  const names = slotNames(part, place, true)
     .map(({ label }) => label)
     .filter(
       (name) => includesName(condition, name) || includesName(condition, normalizeName(name)),
@@ -273,7 +274,7 @@ function answersAt({ subject: { task } }: LinePlace, verb: string): Phrase[] {
 function namesFor(typed: string, place: LinePlace): Completion[] {
   for (const { name, words, pairs, part } of readLine(typed, place).names.toReversed()) {
     const { guard, key, param } = Object.fromEntries(pairs);
-    const own = ownNames(part, place, guard === undefined);
+    const own = slotNames(part, place, guard === undefined);
     const isKnown = own.some(({ label }) => findName([label], name));
     if (isKnown || (name !== "_" && printLine(lineOf(place)).includes(words))) continue;
     const lineWith = (other: string): string =>
@@ -286,21 +287,4 @@ function namesFor(typed: string, place: LinePlace): Completion[] {
     return name === "_" ? [...found, { label: `+ New ${kind}`, line: lineWith("<name>") }] : found;
   }
   return [];
-}
-
-/** The columns of a part's table. A key can also come from the API, or from another table. */
-function ownNames(
-  { verb, data }: LinePart,
-  place: LinePlace,
-  isKey: boolean,
-): Omit<Completion, "line">[] {
-  const names = columnsOf(place.text, data).map((label) => ({
-    label,
-    detail: `column in ${data}`,
-  }));
-  if (isKey)
-    names.push(...parametersOf(place).map((label) => ({ label, detail: "API parameter" })));
-  if (!isAccess(verb))
-    names.push(...storedIds(place.text).map((label) => ({ label, detail: "stored ID" })));
-  return names.filter((it) => names.find(({ label }) => findName([label], it.label)) === it);
 }
