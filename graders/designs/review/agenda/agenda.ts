@@ -110,7 +110,7 @@ function narrowedTo(id: string, item: OpenItem): OpenItem {
   return { ...item, findings, line: lines[0], question: { ...item.question, lines } };
 }
 
-/** One question can hold up several challenges. */
+/** One question can block several challenges. */
 function entriesOf(item: OpenItem): string[] {
   if (item.kind === "write" && item.findings.length === 0) return [PARTS_ENTRY];
   const ids = item.findings.map(entryOf);

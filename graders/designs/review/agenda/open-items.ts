@@ -91,7 +91,7 @@ export function openItemsOf(
     const own = toDo.kind === "settle" ? [toDo.finding] : all.filter((it) => isBehind(it, toDo));
     const twin = items.find(({ key }) => key === item.key);
     if (twin !== undefined) {
-      // The same question at another step may hold up another challenge.
+      // The same question at another step may block another challenge.
       items[items.indexOf(twin)] = { ...twin, findings: [...twin.findings, ...own] };
       continue;
     }
