@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { changedBlueprint, faultsOfSteps } from "../../fixtures/replay-trials.ts";
+import { changedBlueprint, failingRuns, faultsOfSteps } from "../../fixtures/replay-trials.ts";
 import { type Toy, toyRoute } from "../../fixtures/toy-design.ts";
 import { statementOf } from "../review/wording/word.ts";
 import { findReplay } from "./find-replay.ts";
@@ -210,4 +210,20 @@ test("a poller's only mark takes the row off its list, even if it says pending",
     "1 replay-finds-no-work",
     "replay-never-happens",
   ]);
+});
+
+test.each([
+  ["-)", "->>", false],
+  ["->>", "-)", true],
+])("a change stream carries the row, not its key: %s key, %s row", (toKey, toRow, isLost) => {
+  const steps = `Client->>Gateway: post
+    Gateway->>Tweet service: post
+    Tweet service${toKey}Tweets DB: write attempts [key=caller]
+    Tweet service${toRow}Tweets DB: write tweets [id=snowflake, key=row]
+    Tweet service-->>Client: 201
+    Tweets DB-)Kafka: relay
+    Kafka-)Indexer: deliver [ack=after]
+    Indexer->>Search index: write index`;
+  const runs = failingRuns(withRequest("twitter", "post", steps));
+  expect(runs.some(({ end }) => end.params?.step === "write index")).toBe(isLost);
 });

@@ -8,6 +8,7 @@ import {
   precedesReply,
   stepOf,
 } from "../design/design.ts";
+import { isRecordOfKeys } from "../design/retry-keys.ts";
 import { isResent } from "../design/resends.ts";
 import type { Policy } from "../task/policy-attributes.ts";
 
@@ -76,10 +77,11 @@ export function programsOf(
         ({ head }) => from !== outboxOf && head.outboxOf === outboxOf && head.from === from,
       );
       const outbox = earlier.findLast((it) => stepOf(it) === "write outbox" && it.to === outboxOf);
-      // A change stream starts with a server's first write, whatever that server asks of the store afterwards.
-      const change = earlier.find(
+      // A change stream starts with a server's first write of data, whatever that server asks of the store afterwards.
+      const writes = earlier.filter(
         (it) => it.verb === "write" && it.to === outboxOf && it.parent === parent?.parent,
       );
+      const change = writes.find((it) => !isRecordOfKeys(it)) ?? writes[0];
       return poller ?? open("consumer", hop, outbox ?? change ?? parent, true);
     }
     if (hop.verb === "deliver") {
