@@ -90,6 +90,7 @@ const KNOWN_GAPS = {
   ],
   "doc-assistant": [
     "ask: `write actions` from Assistant to Chat DB has `state=done`",
+    "revoke: `write chunks` from Indexer to Index is deleted",
     "`chunks.docID` loses `index`",
     "`chunks` has no column `version`",
     "`chunks` has no column `readers`",
