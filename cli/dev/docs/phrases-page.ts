@@ -12,6 +12,8 @@ A step can state its [attributes](notation.md#attributes) as phrases. Join phras
     Worker->>Stripe: call Stripe with idempotency key ride_id, with a timeout of 5s
 
 - \`update\`, \`insert\`, \`upsert\` or \`increment\` can replace \`write\`.
+- \`only if status is free\`, or \`available\`, counts as \`only if status is unchanged\`.
+- \`CDC\` can replace \`relay\`.
 - A named idempotency key must be a unique ID in your tables, or a key in your API.
 - \`batchEvery=1s\` is short for \`loop every 1s\` around the step.
 `;
