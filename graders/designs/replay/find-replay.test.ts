@@ -225,5 +225,6 @@ test.each([
     Kafka-)Indexer: deliver [ack=after]
     Indexer->>Search index: write index`;
   const runs = failingRuns(withRequest("twitter", "post", steps));
-  expect(runs.some(({ end }) => end.params?.step === "write index")).toBe(isLost);
+  const lost = runs.map(({ end }) => (end.params as { step?: string } | undefined)?.step);
+  expect(lost.includes("write index")).toBe(isLost);
 });

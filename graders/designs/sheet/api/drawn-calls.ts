@@ -1,5 +1,10 @@
+import type { Edition } from "../../task/editions/edition.ts";
+import { isInForce } from "../../task/editions/editions.ts";
 import type { System } from "../../task/system.ts";
+import type { NumberedLine } from "../../text/numbered-line.ts";
 import type { Worksheet } from "../document/parse-worksheet.ts";
+import { readSequences } from "../drawing/read-sequence.ts";
+import { type MessagePart, parseMessage } from "../drawing/step-label.ts";
 import { type Field, readFields } from "./read-fields.ts";
 import type { Signature } from "./read-signatures.ts";
 import { operationWords } from "./verbs.ts";
@@ -10,37 +15,51 @@ export interface DrawnCalls {
   readonly labels: readonly string[];
   /** The names that its steps give for an idempotency key, as in `[column=ride_id]`. */
   readonly keyNames: readonly string[];
-  /** The first idempotency key that a write names, as in `with idempotency key ride_id`. */
-  readonly writeKey?: string | undefined;
+  /** The idempotency keys that its writes name, as in `with idempotency key ride_id`. */
+  readonly writeKeys: readonly string[];
 }
 
 const STEP = /^\s*([^:]{1,80}?) ?-(?:>>|\))[^:]{1,80}:(.*)$/;
-const WRITE_KEY = /\b(?:write|insert|upsert|update) .*?(?:key=by:|idempotency key (?:in )?)(\w+)/i;
+const WRITE = /^(?:write|insert|upsert|update) /i;
 const HTTP_CALL = /\b(GET|HEAD|POST|PUT|PATCH|DELETE) ([^\s?(]+)/;
 
 /** Collects the `DrawnCalls` of each request in the worksheet, by operation ID. */
 export function drawnCallsIn(
   { design: task }: System,
   design: Worksheet["design"],
+  edition: Edition,
 ): Map<string, DrawnCalls> {
+  const ignoresComments = isInForce({ sinceEdition: 4 }, edition);
   const calls = new Map<string, DrawnCalls>();
   for (const { name, lines } of design?.requests ?? []) {
     const operation = task?.requests[name]?.operation;
     if (operation === undefined) continue;
     const labels = [...(calls.get(operation)?.labels ?? [])];
     const keyNames = [...(calls.get(operation)?.keyNames ?? [])];
-    let writeKey = calls.get(operation)?.writeKey;
+    const writeKeys = [...(calls.get(operation)?.writeKeys ?? [])];
     let caller: string | undefined;
     for (const { text } of lines) {
-      keyNames.push(...(text.match(/(?<=\b(?:column|param)=)\w+/g) ?? []));
+      if (!ignoresComments) keyNames.push(...(text.match(/(?<=\b(?:column|param)=)\w+/g) ?? []));
       const [, sender, label = ""] = STEP.exec(text) ?? [];
       caller ??= sender;
-      writeKey ??= WRITE_KEY.exec(label)?.[1];
       if (sender !== undefined && sender === caller) labels.push(label.trim());
     }
-    calls.set(operation, { labels, keyNames, writeKey });
+    for (const { words, pairs = [] } of ignoresComments ? partsOf(lines) : [])
+      for (const [attribute, value] of pairs) {
+        if (attribute === "column" || attribute === "param") keyNames.push(value);
+        if (attribute === "key" && value.startsWith("by:") && WRITE.test(words))
+          writeKeys.push(value.slice("by:".length));
+      }
+    calls.set(operation, { labels, keyNames, writeKeys });
   }
   return calls;
+}
+
+/** The parts of a diagram's steps, without comments and notes. */
+function partsOf(lines: readonly NumberedLine[]): MessagePart[] {
+  const sequences = readSequences(lines, { problems: [], remarks: [] });
+  const messages = sequences.flatMap((it) => it.messages);
+  return messages.flatMap(({ text }) => parseMessage(text).parts);
 }
 
 /** Whether a label names the line: `POST /orders` names `POST /v1/orders`, and `list(cursor)` names `list`. */

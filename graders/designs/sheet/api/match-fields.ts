@@ -94,8 +94,8 @@ function applyAnswers(line: Line, fields: FieldsByRole): Set<Role> {
       role.purposes.length > 0
         ? notes.sharedAnswer(operation, role.name)
         : notes.answer(operation, role.name);
-    const ofWrite = role.name === IDEMPOTENCY_KEY ? line.writeKey : undefined;
-    const answered = fieldNamed(line, role, answer ?? ofWrite);
+    const answered =
+      answer === undefined ? keyOfWrites(line, role, fields) : fieldNamed(line, role, answer);
     const ofSteps = keyNamedInSteps(line, role);
     if (fields.get(role) === undefined) {
       const field = answered !== undefined && isLeft(line, fields, answered) ? answered : ofSteps;
@@ -106,6 +106,12 @@ function applyAnswers(line: Line, fields: FieldsByRole): Set<Role> {
     if ([answered, ofSteps].includes(fields.get(role))) stated.add(role);
   }
   return stated;
+}
+
+function keyOfWrites(line: Line, role: Role, fields: FieldsByRole): Field | undefined {
+  if (role.name !== IDEMPOTENCY_KEY) return undefined;
+  const named = line.writeKeys.flatMap((name) => fieldNamed(line, role, name) ?? []);
+  return named.find((it) => it === fields.get(role) || isLeft(line, fields, it));
 }
 
 function keyNamedInSteps(line: Line, role: Role): Field | undefined {

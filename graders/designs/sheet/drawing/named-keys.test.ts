@@ -26,3 +26,36 @@ test.for([
   const { design } = gradeEdited("hotel-booking", { edits }, { skipsIncidents: true });
   expect(design!.checks.flatMap(({ faults }) => faults).map(({ rule }) => rule)).toEqual(rules);
 });
+
+const COMMENT = "only if every night has a room";
+
+test.for([
+  "we have no idempotency key in couponCode",
+  "not key=by:couponCode",
+  "not column=couponCode",
+  "%% param=couponCode",
+])("the comment %j names no idempotency key", (comment) => {
+  const edits: [string, string][] = [
+    ["{idempotencyKey,", "{couponCode,"],
+    [COMMENT, comment],
+  ];
+  const { design } = gradeEdited("hotel-booking", { edits }, { skipsIncidents: true });
+  const findings = design!.checks.flatMap(({ faults }) => faults);
+  expect(findings.map(({ rule }) => rule)).toEqual(["ask-unshown-field"]);
+});
+
+test.for([
+  ["[allNights=by-night]", "write bookings with idempotency key intentKey []"],
+  ["[allNights=by-night]", "write bookings with the client's idempotency key in intentKey []"],
+  ["[allNights=by-night, key=by:roomTypeID]", "write bookings [key=by:intentKey]"],
+])("the API's key is known from `write inventory %s + %s`", ([attributes, write]) => {
+  const edits: [string, string][] = [
+    ["{idempotencyKey,", "{intentKey,"],
+    ["idempotencyKey unique)", "intentKey unique)"],
+    ["[allNights=by-night] + write bookings [key=caller]", `${attributes} + ${write}`],
+  ];
+  const { design } = gradeEdited("hotel-booking", { edits }, { skipsIncidents: true });
+  const findings = design!.checks.flatMap(({ faults }) => faults);
+  expect(design!.problems).toEqual([]);
+  expect(findings.map(({ rule }) => rule)).not.toContain("ask-operation-input");
+});
