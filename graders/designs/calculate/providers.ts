@@ -4,7 +4,6 @@ import type { Blueprint } from "./blueprint.ts";
 
 /** A provider's numbers. Those that the task does not state are undefined. */
 export interface ProviderFigures {
-  readonly label: string | undefined;
   /** The usual latency of a call. */
   readonly seconds: number;
   /** How long the call stays open after that. It is 0 unless the answer is streamed. */
@@ -15,12 +14,11 @@ export interface ProviderFigures {
 }
 
 export function providerOf(blueprint: Blueprint, { name }: Pick<Hop, "name">): ProviderFigures {
-  const { label, latency, streamsFor, slow, maxRate, dollarsPerCall } =
+  const { latency, streamsFor, slow, maxRate, dollarsPerCall } =
     providersIn(blueprint.task).get(name) ?? {};
   const valueOf = (formula: string | undefined): number | undefined =>
     formula === undefined ? undefined : blueprint.value(formula);
   return {
-    label,
     seconds: valueOf(latency) ?? blueprint.edition.capacities.external.latencyMs / 1_000,
     streamSeconds: valueOf(streamsFor) ?? 0,
     slowSeconds: valueOf(slow),

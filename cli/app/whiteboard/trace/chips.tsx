@@ -4,12 +4,11 @@ interface Props {
   readonly label: string;
   /** The options. They are names that the user wrote, so browsers must not translate them. */
   readonly names: readonly string[];
-  readonly value?: string | undefined;
   readonly onPick: (name: string, index: number) => void;
 }
 
 /** A labeled row of buttons for picking a name. */
-export function Chips({ label, names, value, onPick }: Props): ReactElement {
+export function Chips({ label, names, onPick }: Props): ReactElement {
   return (
     <div className="draw-chips" role="group" aria-label={label}>
       <span>{label}</span>
@@ -18,7 +17,6 @@ export function Chips({ label, names, value, onPick }: Props): ReactElement {
           key={name}
           type="button"
           translate="no"
-          aria-pressed={value === undefined ? undefined : name === value}
           onClick={() => onPick(name, at)}
         >
           {name}

@@ -12,8 +12,6 @@ interface Meaning {
    * step's data, and `{detail}` the author's next words in parentheses.
    */
   readonly narration?: string;
-  /** For a safeguard: the clause that the interviewer appends to a sentence about a write. */
-  readonly clause?: string;
 }
 
 /** The texts by attribute and then by value. `*` stands for any other value. */

@@ -9,7 +9,6 @@ export const WRITE_MEANINGS = {
     insert: {
       choice: "It fails with an error, as a plain insert does",
       narration: "The write fails if its primary key is taken.",
-      clause: "as an insert that fails on a duplicate",
     },
     add: { choice: "It adds to a number in the row, such as a counter" },
     merge: { choice: "It merges the new value with the old value" },
@@ -24,7 +23,6 @@ export const WRITE_MEANINGS = {
       choice: "The write has a condition, such as “if free” or “if in stock”",
       shortChoice: "A condition in the write itself",
       narration: "As part of the write, {to} checks {detail}.",
-      clause: "only if its condition still holds",
     },
     transaction: {
       choice: "Read and write share a transaction, at the default isolation",
@@ -36,19 +34,16 @@ export const WRITE_MEANINGS = {
       choice: "The write names the version or token that it expects to find",
       shortChoice: "An expected version or token",
       narration: "As part of the write, {to} checks that the row still has the expected version.",
-      clause: "only if its version is unchanged",
     },
     unique: {
       choice: "The table has a unique constraint",
       shortChoice: "A unique key in the table",
       narration: "A unique constraint covers {detail}.",
-      clause: "under a unique constraint",
     },
     lock: {
       choice: "Read and write share a lock, or a serializable transaction",
       shortChoice: "A lock, or a serializable transaction",
       narration: "{from} locks {it} until its writes commit.",
-      clause: "under a lock",
     },
     none: {
       choice: "The store applies the writes in order, and the last one wins",
@@ -59,7 +54,6 @@ export const WRITE_MEANINGS = {
       choice: "Read and write are a single command or script in the store",
       shortChoice: "One command or script in the store",
       narration: "{to} reads and changes the value in one command.",
-      clause: "in one atomic command",
     },
     owner: {
       choice: "One machine makes all writes to that row, one at a time",
@@ -77,7 +71,6 @@ export const WRITE_MEANINGS = {
       choice: "An idempotency key that the client generates and sends along",
       shortChoice: "A key that the client sends",
       narration: "A unique constraint covers the client's idempotency key.",
-      clause: "under the caller's idempotency key",
     },
     lookup: {
       choice: "A read beforehand, to see whether the first attempt succeeded",
@@ -88,7 +81,6 @@ export const WRITE_MEANINGS = {
       choice: "An idempotency key that is the ID of an earlier row or event",
       shortChoice: "An earlier row's or event's ID as key",
       narration: "A unique constraint covers {detail}.",
-      clause: "under an ID that makes a repeat harmless",
     },
     none: {
       choice: "No key: the step simply runs again",
