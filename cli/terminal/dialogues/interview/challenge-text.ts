@@ -12,11 +12,11 @@ import {
 import { replayTable } from "../../../ui/worksheet/replay-lines.ts";
 import { withoutControls } from "../../../../graders/model/index.ts";
 
-const CHANGES = `To change your design, type a line like one of these:
+const CHANGES = `To change your design, type a line like one of these. <request> is an ID above.
   3: with a timeout of 1s              say what step 3 does
   after 3: API -> DB: read notes       add a step (or: before 3)
   remove 3, or move 3 to 2             remove or move a step
-  <request> 3: ...                     change another request, by its ID above
+  <request> 3: ...                     outside a challenge, or for another request
   <request>: API -> DB: read notes     add a step at its end
   job: Worker -> DB: read notes, every 1m
   box Files: object                    add a box of that kind

@@ -13,6 +13,7 @@ import {
 import { drawDictation } from "../assisted/draw-dictation.ts";
 import { unsaidChanges } from "../assisted/unsaid-changes.ts";
 import { carryEdit } from "../first-design/carry-edit.ts";
+import { readChange } from "../notation/read-change.ts";
 import { ownDesign } from "../own-design.ts";
 import { posedChallenges } from "../posed-challenges.ts";
 import { scoreRound } from "../report/score-round.ts";
@@ -100,6 +101,29 @@ test("prose changes nothing, and undo restores the worksheet", async () => {
   expect(
     sheetOf(await answered(FIX, "remove 2", "box Files: object", "undo", "undo", "undo")),
   ).toBe(SILENT);
+});
+
+test.each(["3: with a timeout of 7s", "remove 3"])(
+  "outside a challenge, %j gets an offer that names the request",
+  async (line) => {
+    const session = newSession({}, SYSTEM);
+    session.apply({ at: 0, kind: "section", id: "highLevel" });
+    const events = await type(session, [[0, line]], { sheet: SILENT });
+    expect(events.filter(({ kind }) => kind === "placed")).toEqual([]);
+    const remarks = events.flatMap((it) => (it.kind === "remark" ? it.text.split("\n") : []));
+    expect(remarks).toContain(`book ${line}`);
+    const next = await type(session, [[0, `book ${line}`]], { sheet: SILENT });
+    expect(next.filter(({ kind }) => kind === "placed")).toHaveLength(1);
+  },
+);
+
+test("a numbered list that answers a follow-up is no change", () => {
+  const session = newSession({}, SYSTEM);
+  session.apply({ at: 0, kind: "section", id: "highLevel" });
+  const read = () => readChange(session, "1: I would add a cache", viewSheet(SILENT));
+  expect(read()).toBeDefined();
+  session.apply({ at: 0, kind: "follow-up", ask: "Why?", listenFor: ["load"] });
+  expect(read()).toBeUndefined();
 });
 
 test("a silent candidate hears every challenge in 45 minutes", async () => {

@@ -84,6 +84,15 @@ export function readStepChange(
   };
 }
 
+/** Asks which request a line means, if it names a step by its number alone. */
+export function askForRequest(design: OwnDesign, line: string): DesignChange | undefined {
+  if (!NUMBERED.test(line) && !REARRANGING.test(line)) return undefined;
+  const drawn = readBoard(design.text).diagrams.filter(({ steps }) => steps.length > 0);
+  if (drawn.length === 0) return undefined;
+  const lines = drawn.map(({ id }) => `${id} ${line}`);
+  return { reading: ["Begin the line with the ID of its request:", ...lines].join("\n") };
+}
+
 /** A request's steps with the numbers that a change refers to. */
 export function numberedSteps(design: OwnDesign, diagram: Diagram): string[] {
   return diagram.steps.map(
