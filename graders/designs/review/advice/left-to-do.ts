@@ -1,5 +1,6 @@
 import type { Blueprint } from "../../calculate/blueprint.ts";
 import type { OpenQuestion } from "../../design/open-question.ts";
+import type { Finding } from "../../rules/check.ts";
 import { diagnosticKey, diagnosticOf } from "../../text/diagnostic.ts";
 import { normalizeName } from "../../text/names.ts";
 import { designPasses } from "../points/grade-design.ts";
@@ -64,9 +65,28 @@ export function leftToDo(
     const sources = faults.filter(({ rule }) => rule === says.rule);
     return kind === "answer" && sources.length > 0 && !sources.some(({ isGate }) => isGate);
   };
-  if (isInForce({ sinceEdition: 4 }, blueprint.edition))
-    needed.sort((a, b) => Number(costsOnlyPoints(a)) - Number(costsOnlyPoints(b)));
-  return needed.length > 0 ? needed : waysToMorePoints(report, findings);
+  if (needed.length === 0) return waysToMorePoints(report, findings);
+  if (!isInForce({ sinceEdition: 4 }, blueprint.edition)) return needed;
+  needed.sort((a, b) => Number(costsOnlyPoints(a)) - Number(costsOnlyPoints(b)));
+  return withFailuresFirst(needed, faults);
+}
+
+/**
+ * Moves each failure in the API or the tables ahead of the questions on the steps of its challenge.
+ * The fix may answer them, as a 302 in place of a 301 says how long the browser caches the redirect.
+ */
+function withFailuresFirst(items: readonly ToDo[], faults: readonly Finding[]): ToDo[] {
+  const ordered: ToDo[] = [];
+  for (const item of items) {
+    const { part, challenge, isQuestion } = item.kind === "settle" ? item.finding : {};
+    const isFailure = part !== undefined && challenge !== undefined && isQuestion !== true;
+    const questions = faults.filter((it) => it.challenge === challenge && it.asks !== undefined);
+    const first = ordered.findIndex(({ says, line }) =>
+      questions.some((it) => it.rule === says.rule && it.line === line),
+    );
+    ordered.splice(isFailure && first >= 0 ? first : ordered.length, 0, item);
+  }
+  return ordered;
 }
 
 /** What is left to do about the boxes and steps alone. */

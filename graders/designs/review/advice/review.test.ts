@@ -3,6 +3,7 @@ import { gradeWorksheet } from "../../../worksheets/grade-worksheet.ts";
 import { renderMarkdown } from "../../../worksheets/render-markdown.ts";
 import { reviewWorksheet } from "../../../worksheets/review-worksheet.ts";
 import { PACKAGE_ROOT } from "../../../files/package-root.ts";
+import { editedSheet } from "../../../fixtures/design-sheet.ts";
 import { answersAndEdits } from "../../../fixtures/released-grades.ts";
 import { BLANK_ROUND, shortenerSheet } from "../../../fixtures/round-sheets.ts";
 import { sizedShortener } from "../../../fixtures/sized-shortener.ts";
@@ -52,6 +53,24 @@ describe("what is left to do", () => {
       ["fillIn", undefined, false],
     ]);
     expect(toDo.at(-1)?.rule).toBe("estimates-to-derive");
+  });
+
+  test("a failure in the API comes before the questions of its challenge, but not of others", () => {
+    const edits: [string, string][] = [
+      ["[ttl=0s] 302, moved for now", "redirect"],
+      ["-> 302", "-> 301"],
+      ["write links [id=counter, mode=insert]", "write links []"],
+    ];
+    const { subject, sheet } = editedSheet("url-shortener", { edits });
+    const report = gradeWorksheet(subject.system, sheet, { hints: false, threshold: 60 });
+    const { toDo } = reviewWorksheet(subject.system, sheet, report);
+    const faults = report.design!.checks.flatMap((check) => check.faults);
+    const challengeAt = (line?: number) => faults.find((it) => it.line === line)?.challenge;
+    expect(toDo.map(({ rule, line }) => [rule, challengeAt(line)])).toEqual([
+      ["ask-attribute", "sameKey"],
+      ["operation-harmful-status", "deadLink"],
+      ["ask-attribute", "deadLink"],
+    ]);
   });
 
   test("weak points are listed only where they add up to a failure", () => {
