@@ -16,7 +16,7 @@ export const TO_DO = {
     action: SKIP,
   }),
   "estimates-to-derive": (): Message => ({
-    what: "kata has already shown you the load, so show in your estimates how it follows from the assumptions.",
+    what: "A pass needs half of the estimates' points. Work out each estimate from the assumptions.",
     why: PRICE_OF_SKIPPING,
     action: SKIP,
   }),
