@@ -6,7 +6,8 @@ export const TIMED_WORK_PARTS: readonly DescribedPart[] = [
   part("Length of a lease", Claim.shape.lasts.unwrap(), {
     for: "How long the lease is needed: `tripDuration`. A shorter `ttl` fails, unless a step renews it.",
     why: "What goes wrong if it expires early: `a busy driver gets a second ride`.",
-    unless: "Conditions under which something else may keep rivals out. One of them is enough.",
+    unless:
+      "Conditions under which something else may keep concurrent requests out. One of them is enough.",
   }),
   part("Stall", Stall, {
     in: "The request whose work can stall.",

@@ -155,7 +155,7 @@ function readingAt(
     if (changes === false || (changes === undefined && isFixed(blueprint, own, column)))
       return { ...missing, params: { ...missing.params, isUnfit: true } };
     if (changes === true) return notChecked;
-    const reason = `two rival writes may leave \`${own.table.name}.${named}\` unchanged, and then both succeed`;
+    const reason = `two concurrent writes may leave \`${own.table.name}.${named}\` unchanged, and then both succeed`;
     const doubt = { reason, isQuestion: false, request: route.request, data: hop.name };
     return { rule: "flaw-not-checked", params: doubt };
   }

@@ -5,16 +5,16 @@ import { defineMessage } from "../rule.ts";
 const NEEDS = {
   "guard=state": [
     "the value that its condition tests",
-    "Unless the first write changes that value, its rival succeeds too.",
+    "Unless the first write changes that value, a concurrent write succeeds too.",
     "status",
   ],
   "guard=version": [
     "the row's version",
-    "With nothing to compare, two rival writes both succeed.",
+    "With nothing to compare, two concurrent writes both succeed.",
     "version",
   ],
   "guard=unique": [
-    "a unique key that rival writes share",
+    "a unique key that concurrent writes share",
     "The store accepts both writes.",
     "unique (…)",
   ],
