@@ -10,6 +10,7 @@ const SHEET = readFileSync(
   join(PACKAGE_ROOT, "graders/fixtures/keyword-worksheet.md"),
   "utf8",
 ).replace(/GET \/v1\/search.*/, ODD);
+const EXAMPLE = readFileSync(join(PACKAGE_ROOT, "templates/worksheets/example.md"), "utf8");
 const LINE = SHEET.split("\n").indexOf(ODD) + 1;
 const CLAIM = ["--accept", `api.search=${LINE}`, "--by", "Ada"];
 
@@ -103,9 +104,14 @@ test("the page offers a tick for what was missed, and keeps the sheet's text as 
   expect(page).not.toContain("<script>x");
 });
 
+test("a dispute of a passed challenge is told that the challenge passes", async () => {
+  const run = await grade("g.md", EXAMPLE, "--accept", "challenge.serverDies");
+  expect(run.code).toBe(2);
+  expect(run.stderr.replace(/\s+/g, " ")).toContain("that challenge passes");
+});
+
 test("a missed gate can be claimed, which leaves the exit code as it is", async () => {
-  const example = readFileSync(join(PACKAGE_ROOT, "templates/worksheets/example.md"), "utf8");
-  const sheet = example.replace(/2 +\| primary \+ 2 replicas/, "6 | 1");
+  const sheet = EXAMPLE.replace(/2 +\| primary \+ 2 replicas/, "6 | 1");
   const line = sheet.split("\n").findIndex((text) => text.startsWith("| Follows DB")) + 1;
   const run = await grade(
     "f.md",

@@ -30,8 +30,9 @@ export function rulingsFromOptions(
     ...(report.hints?.reasoning.hits ?? []),
   ];
   const { design } = report;
-  const challenges = design?.challenges.map(({ id }) => ({
+  const challenges = design?.challenges.map(({ id, state }) => ({
     id: challengeItemId(id),
+    state,
     line: challengeLine(worksheet, design, id),
   }));
   const points = [...(challenges ?? []), ...report.expectations, ...hits];
@@ -63,7 +64,11 @@ export function rulingsFromOptions(
     if (text === undefined && !isSpoken) {
       const [first, last] = [lines[0]?.line, lines.at(-1)?.line];
       if (first === undefined) throw badOption("nothing is written in that part of the worksheet");
-      throw badOption(`name a line with text in that part, ${first} to ${last}: ${id}=${first}`);
+      const nameLine = `name a line with text in that part, ${first} to ${last}: ${id}=${first}`;
+      const isPassed = challenges?.find((it) => it.id === id)?.state === "passed";
+      throw badOption(
+        isPassed ? `that challenge passes. To override it anyway, ${nameLine}` : nameLine,
+      );
     }
     if (reviewer === "") throw badOption("name the reviewer: --by <name>");
     const at = ctx.now().toISOString();

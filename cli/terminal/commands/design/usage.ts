@@ -124,7 +124,7 @@ export const WORKSHEET_GRADE = {
       parse: collect,
     },
     { flags: "--reject <id>", help: "withhold credit for a point", parse: collect },
-    { flags: "--by <name>", help: "who accepted or rejected it" },
+    { flags: "--by <name>", help: "who accepted or rejected it (default: your login name)" },
     {
       flags: "--rulings <file>",
       help: "a coach's overrides for the group; --accept and --reject add to it",
