@@ -1,3 +1,4 @@
+import { spawnSync } from "node:child_process";
 import { cpSync, existsSync, mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { beforeAll, describe, expect, test } from "vitest";
@@ -23,6 +24,13 @@ describe("kata worksheet grade", () => {
     expect(run.stdout).toContain("This design passes: 100 of 100.");
     expect(run.stdout).not.toMatch(/hire/i);
     for (const line of run.stdout.split("\n")) expect(line.length).toBeLessThanOrEqual(80);
+  });
+
+  test.skipIf(process.platform === "win32")("a worksheet can come from a pipe", () => {
+    const command = 'cat answers.md | "$0" "$1" worksheet grade /dev/stdin';
+    const main = join(PACKAGE_ROOT, "dist/cli/main.js");
+    const run = spawnSync("sh", ["-c", command, process.execPath, main], { cwd: dir });
+    expect(String(run.stdout)).toContain("This design passes: 100 of 100.");
   });
 
   test("a sheet with one diagram keeps its lines of points, and --no-hints drops its checklist", async () => {

@@ -1,7 +1,7 @@
 import { existsSync } from "node:fs";
 import { basename, dirname, join, parse, resolve } from "node:path";
 import { readWorksheetFile } from "../../../graders/designs/index.ts";
-import { canonicalPath, isFile, namesIn } from "../../../graders/files/index.ts";
+import { canonicalPath, isFile, namesIn, statsOf } from "../../../graders/files/index.ts";
 import { readIndex } from "../../../graders/katas/index.ts";
 import { isSlug, KataError, nameOf } from "../../../graders/model/index.ts";
 import { type KataAtPath, kataAtPath } from "../../../graders/records/index.ts";
@@ -47,8 +47,9 @@ export async function readTarget(ctx: CliContext, word: string): Promise<Target>
 export function pathOf(cwd: string, word: string): string {
   const typed = resolve(cwd, word);
   const path = existsSync(typed) ? typed : resolve(cwd, word.replaceAll("\\", "/"));
-  // A linked file keeps its own name, which tells its kata.
-  return isFile(path) ? join(canonicalPath(dirname(path)), basename(path)) : canonicalPath(path);
+  if (statsOf(path)?.isDirectory() === true) return canonicalPath(path);
+  // A linked file keeps its own name, which tells its kata. So does a pipe, which has no real path.
+  return join(canonicalPath(dirname(path)), basename(path));
 }
 
 async function codeAt(ctx: CliContext, path: string): Promise<Target | undefined> {
