@@ -42,7 +42,7 @@ export function designRanking({
   };
 }
 
-const MAX_LABEL_WIDTH = 24;
+const MAX_LABEL_WIDTH = 60;
 
 function weakPointsText(checks: DesignStanding["checks"], passes: boolean): string {
   if (checks.length === 0) return "?";

@@ -18,7 +18,7 @@ export function formatTable(
   const total = widths.reduce((sum, cell) => sum + cell + GAP.length, -GAP.length);
   if (total > width) {
     const item = (cell: string, column: number): string =>
-      wrap(`${header[column] ?? ""}: ${cell}`, width, "", GAP);
+      wrap(header[column] ? `${header[column]}: ${cell}` : cell, width, "", GAP);
     return rows.map((row) => row.map(item).join("\n")).join("\n\n");
   }
   const line = (row: readonly string[]): string =>

@@ -14,6 +14,7 @@ type Screen = Pick<CliContext, "color" | "columns">;
 const TEXT_COLUMNS = new Set(["grade", "weak points"]);
 const MAX_NAMES = 3;
 const MIN_LABEL_WIDTH = 32;
+const MIN_WRAPPED_WIDTH = 16;
 const NOTE_MARKS = { good: "good", warn: "warning", bad: "bad" } as const;
 
 /** The rankings, and then the week. For one task, what lies behind its points replaces the week. */
@@ -32,11 +33,12 @@ export function compareText(comparison: GroupComparison, ctx: Screen, isOneTask:
 function rankingText(ranking: Ranking, ctx: Screen, withBreakdown: boolean): string {
   const style = createStyle(ctx.color);
   const { kind, task, title, columns, rows, notes, breakdown } = ranking;
+  const cells = [
+    ["", "member", ...columns],
+    ...rows.map((row) => [`${row.place ?? "-"}`, row.member, ...row.cells]),
+  ];
   const table = formatTable(
-    [
-      ["", "member", ...columns],
-      ...rows.map(({ place, member, cells }) => [`${place ?? "-"}`, member, ...cells]),
-    ],
+    withLastColumnWrapped(cells, ctx.columns),
     ["right", "left", ...columns.map((name) => (TEXT_COLUMNS.has(name) ? "left" : "right"))],
     ctx.columns,
     style,
@@ -52,6 +54,21 @@ function rankingText(ranking: Ranking, ctx: Screen, withBreakdown: boolean): str
       wrap(`${MARKS.bad} ${reason}`, ctx.columns, "", "  "),
     ),
   ].join("\n");
+}
+
+/** Continues a long last cell in further rows, if that makes the table fit the screen. */
+function withLastColumnWrapped(cells: readonly string[][], screenWidth: number): string[][] {
+  const [header = []] = cells;
+  const last = header.length - 1;
+  let width = screenWidth;
+  for (let column = 0; column < last; column++)
+    width -= 2 + Math.max(...cells.map((row) => textWidth(row[column] ?? "")));
+  if (width < MIN_WRAPPED_WIDTH) return [...cells];
+  return cells.flatMap((row) =>
+    wrap(row[last] ?? "", width)
+      .split("\n")
+      .map((line, at) => [...row.slice(0, last).map((cell) => (at === 0 ? cell : "")), line]),
+  );
 }
 
 function breakdownText({ heading, members, lines }: Breakdown, ctx: Screen): string {
