@@ -101,4 +101,6 @@ test("a dispute reaches the teacher, whose ruling on the challenge counts for th
   expect(grades).toMatchObject([{ status: "passed" }, { status: "failed" }]);
   expect(items).toContainEqual(expect.objectContaining({ id: "challenge.sameKey", failed: 1 }));
   expect(place.read("results/index.html")).not.toMatch(command);
+  expect((await place.kata(GRADE)).stderr).toContain("The last run had overrides for ada, and");
+  expect((await place.kata(GRADE)).stderr).not.toContain("overrides");
 });

@@ -28,7 +28,7 @@ const NOTES = {
       ? "The worksheet says that kata showed its author 1 repair."
       : `The worksheet says that kata showed its author ${count} repairs.`,
   ruled: (ids: readonly string[], before: number): string =>
-    `The teacher has ruled on ${ids.join(", ")}. Without that, the worksheet has ${before} points.`,
+    `The teacher has overridden kata's result for ${ids.join(", ")}. The findings and the parts' points are from before that, when the worksheet had ${before} points.`,
 };
 
 /** Grades a student's sheet on the teacher's terms, and says where those differ from the sheet's own. */

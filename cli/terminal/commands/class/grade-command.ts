@@ -25,7 +25,7 @@ import {
   gradeSheets,
   type SheetTask,
 } from "../../../../graders/class/index.ts";
-import { pathFrom, shellWord } from "../../../../graders/files/index.ts";
+import { pathFrom } from "../../../../graders/files/index.ts";
 import { ideaHolds } from "../../../../graders/katas/index.ts";
 import {
   EXIT,
@@ -106,6 +106,8 @@ export async function run(ctx: CliContext, args: Args): Promise<ExitCode> {
     notes,
     rules,
   };
+  if (previous !== undefined && designs.length > 0 && args.rulings === undefined)
+    warnOfDroppedOverrides(ctx, previous, results);
   results.writeState(state);
 
   const isInShard = (_: unknown, index: number): boolean => index % shard.of === shard.index;
@@ -115,7 +117,8 @@ export async function run(ctx: CliContext, args: Args): Promise<ExitCode> {
     const work = {
       results,
       signal,
-      onResume: (count: number) => log(ctx, `Continuing: ${count} were checked before.`),
+      onResume: (count: number) =>
+        log(ctx, `Continuing: ${count} ${count === 1 ? "was" : "were"} checked before.`),
       startProgress: (step: string, count: number) => new ClassProgress(ctx, step, count),
     };
     if (designs.length > 0) {
@@ -187,6 +190,25 @@ function onlyStudent(ctx: CliContext, args: Args, { formats }: Rules): Identity 
   return { student: args.student, ...times };
 }
 
+/** Names the students whose last grade had an override, since results do not remember `--rulings`. */
+function warnOfDroppedOverrides(
+  ctx: CliContext,
+  previous: ClassState,
+  results: ResultsFolder,
+): void {
+  const isOverridden = (key: string): boolean =>
+    finalSheetGrade(results.readSheetOutcome(key))?.remarks.includes("ruled") === true;
+  const students = previous.students.filter(({ attempts }) =>
+    Object.values(attempts).some((it) => "key" in it && isOverridden(it.key)),
+  );
+  if (students.length === 0) return;
+  log(
+    ctx,
+    `The last run had overrides for ${abbreviateList(students.map(({ student }) => student))}, ` +
+      "and this run has none. To keep them, run it again with --rulings <file>.",
+  );
+}
+
 async function warnOfChanges(
   ctx: CliContext,
   graded: readonly Submission[],
@@ -224,12 +246,11 @@ function endShard(
     openTasks + sheets.filter(({ key }) => !finalSheetGrade(results.readSheetOutcome(key))).length;
   const total = tasks.length + sheets.length;
   const facts = { shard: args.shard, folder: results.path, graded: total - open, open };
-  const folder = shellWord(pathFrom(ctx.cwd, results.path));
   ctx.stdout.write(
     args.json === true
       ? `${JSON.stringify({ schemaVersion: 1, ...facts }, null, 2)}\n`
       : `Shard ${args.shard}: ${facts.graded} of ${total} have a verdict.\n` +
-          `When all shards are done, merge them: kata class report ${folder}\n`,
+          "When all shards are done, merge them: kata class report <the folder that holds them all>\n",
   );
   return open === 0 ? EXIT.ok : EXIT.inconclusive;
 }

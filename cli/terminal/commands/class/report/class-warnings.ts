@@ -76,7 +76,7 @@ export function classWarnings(state: ClassState, students: Students): Warning[] 
     ),
     warnAbout("A second attempt was not graded", withRemark("second-copy"), SEE_NOTES),
     warnAbout(
-      "Worksheets with other assumptions or rules, graded by yours instead",
+      "Worksheets with another version, edition or assumptions, graded by yours instead",
       withRemark("other-terms"),
       "If you handed out other assumptions, give them with --set.",
     ),
