@@ -13,12 +13,7 @@ export function Chips({ label, names, onPick }: Props): ReactElement {
     <div className="draw-chips" role="group" aria-label={label}>
       <span>{label}</span>
       {names.map((name, at) => (
-        <button
-          key={name}
-          type="button"
-          translate="no"
-          onClick={() => onPick(name, at)}
-        >
+        <button key={name} type="button" translate="no" onClick={() => onPick(name, at)}>
           {name}
         </button>
       ))}
