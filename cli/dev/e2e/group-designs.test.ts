@@ -11,7 +11,6 @@ import { join } from "node:path";
 import { expect, test } from "vitest";
 import { answerSheet } from "../../../graders/fixtures/answer-sheet.ts";
 import { folderWith } from "../../../graders/fixtures/folder-with.ts";
-import { sizedShortener } from "../../../graders/fixtures/sized-shortener.ts";
 import { zipOf } from "../../../graders/fixtures/zip-of.ts";
 import { runCli } from "./run-cli.ts";
 import { testWorkspace } from "./test-workspace.ts";
@@ -105,14 +104,6 @@ test("sharing again keeps the designs of the last share, adds none, and can with
   ).toContain("Withdrew these designs: url-shortener.");
   await kata(own, "group share --to group");
   expect(sheetsOf("group/heron")).toEqual([twitter]);
-});
-
-test("a long weak point continues in the next row of a table of 80 columns", async () => {
-  const lacksZone = sizedShortener(3);
-  const group = folderWith({ "a.kata.json": shareText("ada-the-second", lacksZone) });
-  const { stdout } = await kata(group, "group compare .");
-  expect(stdout).toMatch(/ada-the-second .*One of three.*\n {40,}.*fails$/m);
-  for (const line of stdout.split("\n")) expect(line.length).toBeLessThanOrEqual(80);
 });
 
 test("close costs tie, copies are named, and an open question is no weak point", async () => {

@@ -61,3 +61,24 @@ test("a regrade that changes places says what the others see, and only then", ()
   expect(textOf(refuted)).toMatch(/1 +bob[^]*they see: 1\. ada, 2\. bob\./);
   expect(textOf(asShared)).not.toContain("they see");
 });
+
+test("a long weak point continues in the next row, so that the table fits", () => {
+  const standing = {
+    place: 1,
+    member: "ada",
+    points: 85,
+    passes: true,
+    checks: [{ id: "zone", label: "One of three availability zones fails", holds: false }],
+    harderEvents: [],
+    latencies: [],
+    notes: [],
+  };
+  const design = { system: "twitter", edition: 4, standings: [standing], identical: [] };
+  const group = { ...groupOf([]), designs: [design] } as never;
+  const rowsAt = (columns: number) =>
+    compareText(group, { color: false, columns }, false).split("\n\n")[0]!.split("\n").slice(3);
+  // The other columns and their gaps take 48 characters.
+  const start = "1  ada     passes 85           ?             ?  ";
+  expect(rowsAt(85)).toEqual([`${start}One of three availability zones fails`]);
+  expect(rowsAt(84)).toEqual([`${start}One of three availability zones`, `${" ".repeat(48)}fails`]);
+});
