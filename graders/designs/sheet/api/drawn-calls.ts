@@ -19,6 +19,8 @@ export interface DrawnCalls {
   readonly writeKeys: readonly string[];
 }
 
+type StepPart = Pick<MessagePart, "pairs"> & { readonly isWrite: boolean };
+
 const STEP = /^\s*([^:]{1,80}?) ?-(?:>>|\))[^:]{1,80}:(.*)$/;
 const WRITE = /^(?:write|insert|upsert|update) /i;
 const HTTP_CALL = /\b(GET|HEAD|POST|PUT|PATCH|DELETE) ([^\s?(]+)/;
@@ -44,10 +46,10 @@ export function drawnCallsIn(
       caller ??= sender;
       if (sender !== undefined && sender === caller) labels.push(label.trim());
     }
-    for (const { words, pairs = [] } of ignoresComments ? partsOf(lines) : [])
+    for (const { isWrite, pairs = [] } of ignoresComments ? partsOf(lines) : [])
       for (const [attribute, value] of pairs) {
         if (attribute === "column" || attribute === "param") keyNames.push(value);
-        if (attribute === "key" && value.startsWith("by:") && WRITE.test(words))
+        if (attribute === "key" && value.startsWith("by:") && isWrite)
           writeKeys.push(value.slice("by:".length));
       }
     calls.set(operation, { labels, keyNames, writeKeys });
@@ -56,10 +58,18 @@ export function drawnCallsIn(
 }
 
 /** The parts of a diagram's steps, without comments and notes. */
-function partsOf(lines: readonly NumberedLine[]): MessagePart[] {
+function partsOf(lines: readonly NumberedLine[]): StepPart[] {
   const sequences = readSequences(lines, { problems: [], remarks: [] });
-  const messages = sequences.flatMap((it) => it.messages);
-  return messages.flatMap(({ text }) => parseMessage(text).parts);
+  const parts: StepPart[] = [];
+  for (const { text } of sequences.flatMap((it) => it.messages)) {
+    let isWrite = false;
+    for (const { words, pairs } of parseMessage(text).parts) {
+      // A bare name keeps the verb before it, as in `write inventory + bookings`.
+      if (words.includes(" ")) isWrite = WRITE.test(words);
+      parts.push({ isWrite, pairs });
+    }
+  }
+  return parts;
 }
 
 /** Whether a label names the line: `POST /orders` names `POST /v1/orders`, and `list(cursor)` names `list`. */

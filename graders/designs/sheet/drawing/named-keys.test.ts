@@ -47,6 +47,7 @@ test.for([
 test.for([
   ["[allNights=by-night]", "write bookings with idempotency key intentKey []"],
   ["[allNights=by-night]", "write bookings with the client's idempotency key in intentKey []"],
+  ["[allNights=by-night]", "bookings [key=by:intentKey]"],
   ["[allNights=by-night, key=by:roomTypeID]", "write bookings [key=by:intentKey]"],
 ])("the API's key is known from `write inventory %s + %s`", ([attributes, write]) => {
   const edits: [string, string][] = [
