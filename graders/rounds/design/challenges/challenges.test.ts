@@ -13,7 +13,6 @@ import {
 import { drawDictation } from "../assisted/draw-dictation.ts";
 import { unsaidChanges } from "../assisted/unsaid-changes.ts";
 import { carryEdit } from "../first-design/carry-edit.ts";
-import { readChange } from "../notation/read-change.ts";
 import { ownDesign } from "../own-design.ts";
 import { posedChallenges } from "../posed-challenges.ts";
 import { scoreRound } from "../report/score-round.ts";
@@ -103,7 +102,7 @@ test("prose changes nothing, and undo restores the worksheet", async () => {
   ).toBe(SILENT);
 });
 
-test.each(["3: with a timeout of 7s", "remove 3"])(
+test.each(["3: with a timeout of 7s", "Remove 3"])(
   "outside a challenge, %j gets an offer that names the request",
   async (line) => {
     const session = newSession({}, SYSTEM);
@@ -117,13 +116,16 @@ test.each(["3: with a timeout of 7s", "remove 3"])(
   },
 );
 
-test("a numbered list that answers a follow-up is no change", () => {
+test.each([
+  ["highLevel", "1:1 is the ratio of riders to drivers"],
+  ["highLevel", "remove 99"],
+  ["wrapUp", "1: I would add monitoring"],
+] as const)("in the section %s, %j is offered for no request", async (id, line) => {
   const session = newSession({}, SYSTEM);
-  session.apply({ at: 0, kind: "section", id: "highLevel" });
-  const read = () => readChange(session, "1: I would add a cache", viewSheet(SILENT));
-  expect(read()).toBeDefined();
-  session.apply({ at: 0, kind: "follow-up", ask: "Why?", listenFor: ["load"] });
-  expect(read()).toBeUndefined();
+  session.apply({ at: 0, kind: "section", id });
+  const events = await type(session, [[0, line]], { sheet: SILENT });
+  expect(events).toContainEqual(expect.objectContaining({ kind: "note", text: line }));
+  expect(JSON.stringify(events)).not.toContain(`book ${line}`);
 });
 
 test("a silent candidate hears every challenge in 45 minutes", async () => {

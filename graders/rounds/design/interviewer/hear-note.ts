@@ -3,7 +3,9 @@ import { openEntry } from "../challenges/open-entry.ts";
 import { findEntries } from "../notation/find-entries.ts";
 import { placeChange, placeEntries } from "../notation/place-entries.ts";
 import { readChange } from "../notation/read-change.ts";
+import { askForRequest } from "../notation/read-step-change.ts";
 import { unfinishedMessage } from "../notation/unfinished-message.ts";
+import { ownDesign } from "../own-design.ts";
 import { sentences } from "../probes/spoken-words.ts";
 import type { UntimedEvent } from "../session-event.ts";
 import type { Session } from "../session.ts";
@@ -22,6 +24,7 @@ export function noteOf(text: string, tag?: string): UntimedEvent & { readonly ki
 export function* hearNote(
   session: Session,
   { text, tag }: { readonly text: string; readonly tag?: string },
+  sheet: SheetView,
 ): Generator<UntimedEvent> {
   const awaited = awaitedAnswer(session);
   yield noteOf(text, tag);
@@ -30,8 +33,11 @@ export function* hearNote(
   if (awaited.kind === "words" && open?.isPredicting === true)
     yield { kind: "figure", text: `Let's see. ${open.probe.figure}` };
   else if (awaited.kind === "pick") yield remark("Noted. To answer, pick one of the options.");
-  else if (awaited.kind === "sheet") yield remark("Noted. That changes nothing in your design.");
-  else if (awaited.kind === "estimate") {
+  else if (awaited.kind === "sheet") {
+    const design = tag === undefined && session.isScopeAgreed && ownDesign(session, sheet);
+    const offer = design ? askForRequest(design, text) : undefined;
+    yield remark(sentences("Noted. That changes nothing in your design.", offer));
+  } else if (awaited.kind === "estimate") {
     const { isRead, text: refusal } = readField(awaited, text);
     yield remark(isRead ? "Noted." : `Noted, but not as your answer. ${refusal}`);
   } else yield remark(awaited.kind === "words" ? "Okay. Anything to add?" : "Noted.");

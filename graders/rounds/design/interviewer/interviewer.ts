@@ -60,7 +60,7 @@ export function* eventsFor(
   const { open } = session;
   switch (command.kind) {
     case "note":
-      return yield* hearNote(session, command);
+      return yield* hearNote(session, command, sheet);
     case "change":
       return yield* hearChange(session, command.text, sheet);
     case "search":

@@ -14,7 +14,7 @@ import { ownDesign } from "../own-design.ts";
 import { sentences } from "../probes/spoken-words.ts";
 import type { Session } from "../session.ts";
 import type { SheetView } from "../sheet-view.ts";
-import { askForRequest, type DesignChange, readStepChange } from "./read-step-change.ts";
+import { type DesignChange, readStepChange } from "./read-step-change.ts";
 
 const CELL_FORMS = [
   ["machines", /^([1-9]\d{0,6}) (?:machine|server|instance|node|worker)s?$/i],
@@ -53,12 +53,10 @@ export function readChange(
       reading: "I take your design as drawn.",
     };
   const asListed = listed.text === sheet.text ? open : (openEntry(session, listed) ?? open);
-  const change =
+  return (
     readBoxChange(design.text, head || item?.place.box, withUnit(rest, item)) ??
-    readStepChange(open, line, stepInQuestion(asListed).diagram?.id);
-  // A spoken answer may be a numbered list.
-  const isAnswering = session.open !== undefined || session.followUp !== undefined;
-  return change ?? (isAnswering ? undefined : askForRequest(design, line));
+    readStepChange(open, line, stepInQuestion(asListed).diagram?.id)
+  );
 }
 
 /** A question about one cell can be answered with a bare number. */

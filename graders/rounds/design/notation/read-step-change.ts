@@ -34,6 +34,8 @@ export interface DesignChange {
 /** `3: with a lock`, `after 3: read seats`, `remove 3` and `move 3 to 2`. */
 const NUMBERED = /^(?:(after|before) )?(?:step )?(\d+): *(.+)/i;
 const REARRANGING = /^(?:remove (\d+)|move (\d+) to (\d+))$/i;
+/** `100:1 reads to writes` names no step. */
+const RATIO = /^\d+:\d/;
 const MAX_OFFERS = 3;
 
 /** Reads a change to the listed request, or to the request or job whose ID starts the line. */
@@ -47,7 +49,7 @@ export function readStepChange(
   if (jobStep !== undefined) return withNewJob(design, jobStep);
   const { diagrams } = readBoard(design.text);
   const named = diagrams.find(
-    ({ id }) => line.startsWith(id) && /^(?::| (?:[a-z]+ )?\d)/.test(line.slice(id.length)),
+    ({ id }) => line.startsWith(id) && /^(?::| (?:[a-z]+ ){0,2}\d)/i.test(line.slice(id.length)),
   );
   const diagram = named ?? diagrams.find(({ id }) => id === listedId);
   if (diagram === undefined) return undefined;
@@ -84,13 +86,14 @@ export function readStepChange(
   };
 }
 
-/** Asks which request a line means, if it names a step by its number alone. */
-export function askForRequest(design: OwnDesign, line: string): DesignChange | undefined {
-  if (!NUMBERED.test(line) && !REARRANGING.test(line)) return undefined;
-  const drawn = readBoard(design.text).diagrams.filter(({ steps }) => steps.length > 0);
+/** Offers a line that names a step by its number alone for each request that has such a step. */
+export function askForRequest(design: OwnDesign, line: string): string | undefined {
+  if (RATIO.test(line) || (!NUMBERED.test(line) && !REARRANGING.test(line))) return undefined;
+  const number = Number(/\d+/.exec(line));
+  const drawn = readBoard(design.text).diagrams.filter(({ steps }) => steps.length >= number);
   if (drawn.length === 0) return undefined;
   const lines = drawn.map(({ id }) => `${id} ${line}`);
-  return { reading: ["Begin the line with the ID of its request:", ...lines].join("\n") };
+  return ["To change a step, begin with the ID of its request:", ...lines].join("\n");
 }
 
 /** A request's steps with the numbers that a change refers to. */
