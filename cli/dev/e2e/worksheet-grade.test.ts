@@ -27,10 +27,13 @@ describe("kata worksheet grade", () => {
   });
 
   test.skipIf(process.platform === "win32")("a worksheet can come from a pipe", () => {
-    const command = 'cat answers.md | "$0" "$1" worksheet grade /dev/stdin';
+    const command = `cat answers.md | "$0" "$@"`;
     const main = join(PACKAGE_ROOT, "dist/cli/main.js");
-    const run = spawnSync("sh", ["-c", command, process.execPath, main], { cwd: dir });
-    expect(String(run.stdout)).toContain("This design passes: 100 of 100.");
+    const args = ["-c", command, process.execPath, main, "worksheet", "grade", "/dev/stdin"];
+    const grade = (...more: string[]) =>
+      spawnSync("sh", [...args, ...more], { cwd: dir, encoding: "utf8" });
+    expect(grade().stdout).toContain("This design passes: 100 of 100.");
+    expect(grade("--reject", "api.search").stderr).toMatch(/a\s+pipe\s+has\s+no\s+folder/);
   });
 
   test("a sheet with one diagram keeps its lines of points, and --no-hints drops its checklist", async () => {

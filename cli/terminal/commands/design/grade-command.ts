@@ -29,7 +29,7 @@ import {
   type Worksheet,
   type WorksheetReport,
 } from "../../../../graders/designs/index.ts";
-import { pathFrom, shellWord } from "../../../../graders/files/index.ts";
+import { isFile, pathFrom, shellWord } from "../../../../graders/files/index.ts";
 import { packageVersion, readIndex } from "../../../../graders/katas/index.ts";
 import { EXIT, type ExitCode, isSolvableIn, KataError } from "../../../../graders/model/index.ts";
 import { findWorkspace, preferredLanguage } from "../../../../graders/records/index.ts";
@@ -110,6 +110,13 @@ export async function run(
     });
   const given = rulingsFromOptions(ctx, args, worksheet, report);
   if (given.length > 0) {
+    if (groupFile === undefined && !isFile(file))
+      throw new KataError("bad-option", {
+        option: `--${given[0]?.ruling}`,
+        value: shown,
+        why: "a pipe has no folder to save an override in; add --rulings <file>",
+        command: "worksheet grade",
+      });
     addRulings(groupFile ?? rulingsFile(file), given);
     report = grade();
   }
