@@ -106,8 +106,8 @@ export async function run(ctx: CliContext, args: Args): Promise<ExitCode> {
     notes,
     rules,
   };
-  if (previous !== undefined && designs.length > 0 && args.rulings === undefined)
-    warnOfDroppedOverrides(ctx, previous, results);
+  if (previous !== undefined && args.rulings === undefined)
+    warnOfDroppedOverrides(ctx, previous, designs, results);
   results.writeState(state);
 
   const isInShard = (_: unknown, index: number): boolean => index % shard.of === shard.index;
@@ -194,12 +194,16 @@ function onlyStudent(ctx: CliContext, args: Args, { formats }: Rules): Identity 
 function warnOfDroppedOverrides(
   ctx: CliContext,
   previous: ClassState,
+  designs: readonly ClassDesign[],
   results: ResultsFolder,
 ): void {
   const isOverridden = (key: string): boolean =>
     finalSheetGrade(results.readSheetOutcome(key))?.remarks.includes("ruled") === true;
   const students = previous.students.filter(({ attempts }) =>
-    Object.values(attempts).some((it) => "key" in it && isOverridden(it.key)),
+    designs.some(({ slug }) => {
+      const attempt = attempts[slug];
+      return attempt !== undefined && "key" in attempt && isOverridden(attempt.key);
+    }),
   );
   if (students.length === 0) return;
   log(
