@@ -63,7 +63,8 @@ function withLastColumnWrapped(cells: readonly string[][], screenWidth: number):
   let width = screenWidth;
   for (let column = 0; column < last; column++)
     width -= 2 + Math.max(...cells.map((row) => textWidth(row[column] ?? "")));
-  if (width < MIN_WRAPPED_WIDTH) return [...cells];
+  const words = cells.flatMap((row) => row[last]?.split(" ") ?? []);
+  if (width < Math.max(MIN_WRAPPED_WIDTH, ...words.map(textWidth))) return [...cells];
   return cells.flatMap((row) =>
     wrap(row[last] ?? "", width)
       .split("\n")
