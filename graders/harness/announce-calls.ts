@@ -1,8 +1,7 @@
 import { watchHandlers } from "../kit/sim/handler-watch.ts";
 import { intercept, type Use } from "./intercept.ts";
-import { hasMethods } from "./laws/caller-data.ts";
 import { emit } from "./sink.ts";
-import { stringify, verbatim } from "./violation.ts";
+import { stringify } from "./violation.ts";
 
 const LONGEST_ARGUMENTS = 200;
 
@@ -29,19 +28,7 @@ export function announceCalls<Exports extends object>(exports: Exports, subject:
 /** Formats a use as source code: `new Ring({"size":2})`, `add("a")`, `size`. */
 function useText({ kind, name, args }: Use): string {
   if (kind === "read") return name;
-  const text = args.map(withoutSource).map(stringify).join(", ").replace(/\s+/g, " ");
+  const text = args.map(stringify).join(", ").replace(/\s+/g, " ");
   const shown = text.length > LONGEST_ARGUMENTS ? `${text.slice(0, LONGEST_ARGUMENTS)}…` : text;
   return `${kind === "new" ? "new " : ""}${name}(${shown})`;
-}
-
-/** Replaces a function with its name, including functions inside an options object. */
-function withoutSource(value: unknown): unknown {
-  if (typeof value === "function") return verbatim(value.name || "a function");
-  if (!hasMethods(value)) return value;
-  return Object.fromEntries(
-    Object.entries(value as object).map(([key, it]) => [
-      key,
-      typeof it === "function" ? withoutSource(it) : it,
-    ]),
-  );
 }

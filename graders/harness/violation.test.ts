@@ -10,3 +10,27 @@ test.each([
 ])("shows an object's data, and not whether it has a prototype: %#", (value, text) => {
   expect(stringify(value)).toBe(text);
 });
+
+function hash32(text: string): number {
+  return text.length;
+}
+
+class Filter {
+  hash = hash32;
+  bits = Uint8Array.of(1);
+}
+
+const cyclic: Record<string, unknown> = { onEvict: () => 1 };
+cyclic["self"] = cyclic;
+
+test.each([
+  [hash32, "[function hash32]"],
+  [Filter, "[function Filter]"],
+  [new Filter(), '{"hash":[function hash],"bits":Uint8Array.from([1])}'],
+  [[{ clock: { now() {} } }, () => 1], '[{"clock":{"now":[function now]}},[function]]'],
+  [new Map([["a", new Set([Math.max])]]), 'new Map([["a",new Set([[function max]])]])'],
+  [cyclic, '{"onEvict":[function onEvict],"self":[cyclic]}'],
+  [{ text: "(x) => class {}" }, '{"text":"(x) => class {}"}'],
+])("a function shows its name and no source: %#", (value, text) => {
+  expect(stringify(value)).toBe(text);
+});

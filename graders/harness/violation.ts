@@ -2,10 +2,13 @@ import fc from "fast-check";
 import type { Failure } from "../model/outcome.ts";
 import { deepEqual } from "./deep-equal.ts";
 import { isErrorNamed } from "./error-names.ts";
+import { nameFunctions } from "./name-functions.ts";
 
 const MAX_LENGTH = 4_000;
 /** A character, or a byte in a list, repeated at least 100 times. */
 const RUN = /(\d{1,3},|.)\1{99,}/gu;
+/** The source of every function and class has one of these. */
+const SIGN_OF_CODE = /=>|\)\s*\{|class\b/;
 const { stringify: toSource } = fc;
 
 /** A rule was broken; the subject did not throw. */
@@ -104,10 +107,12 @@ function withoutPrototypes(source: string): string {
   return source.replaceAll(/("[^"\\]*(?:\\.[^"\\]*)*")|__proto__:null,?/g, "$1");
 }
 
-/** Formats a value as a JavaScript literal, truncated if it is very long. */
+/** Formats a value as a JavaScript literal, truncated if it is very long. A function shows only its name. */
 export function stringify(value: unknown): string {
+  const source = toSource(value);
+  const named = SIGN_OF_CODE.test(source) ? toSource(nameFunctions(value)) : source;
   // Specs also compare values by this text, and a Buffer counts as a Uint8Array.
-  const full = withoutPrototypes(toSource(value)).replaceAll("Buffer.from([", "Uint8Array.from([");
+  const full = withoutPrototypes(named).replaceAll("Buffer.from([", "Uint8Array.from([");
   if (full.length <= MAX_LENGTH) return full;
   const text = full
     .slice(0, 1_000_000)
