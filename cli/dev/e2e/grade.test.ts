@@ -101,8 +101,10 @@ describe("a grade", () => {
     const env = { KATA_ROOT: TOYS, NO_COLOR: "1" };
     const run = await runCli(folder.attempt(SOUND), ["grade", "--no-budget"], env);
     expect(run).toMatchObject({ code: 0, stderr: "" });
-    expect(run.stdout).toContain("Score 70/100");
-    expect(run.stdout).toContain("This run covered 70 of the 100 points.");
+    expect(run.stdout).toContain("Score 70/70");
+    expect(run.stdout).toContain(
+      "Only a part of the kata was graded. A full grade has 100 points.",
+    );
     expect(run.stdout).toContain("✓ counts");
     expect(run.stdout).not.toContain("\u001B");
   });
@@ -184,7 +186,7 @@ test.runIf(canRunAsNobody())(
     chmodSync(folder.dir, 0o555);
     const run = await runCliAsNobody(inAttempts, ["grade", "--no-budget"], { KATA_ROOT: TOYS });
     expect(run.code).toBe(0);
-    expect(run.stdout).toContain("Score 70/100");
+    expect(run.stdout).toContain("Score 70/70");
     expect(run.stderr).toContain("This grade was not saved");
     expect(folder.history()).toEqual([]);
   },

@@ -7,6 +7,7 @@ import {
 import { type GradeReport, isFromBrowser, plural } from "../../../graders/model/index.ts";
 import { scopeOf } from "../../../graders/records/index.ts";
 import { formatPoints, isPython } from "./grade-facts.ts";
+import { failsOnlyPolish, soleProperty } from "./partial-run.ts";
 
 const REASON_TEXT: Readonly<Record<NonNullable<GradeReport["reason"]>, string>> = {
   rejected: "your code breaks a rule",
@@ -36,10 +37,21 @@ export function isSolved(report: GradeReport): boolean {
   return (report.solved || report.verdict === "passed") && scopeOf(report) === "whole";
 }
 
+/** How good the news is, for the headline's mark and color. */
+export function toneOf(report: GradeReport): "good" | "bad" | "warn" {
+  if (failsOnlyPolish(report)) return "warn";
+  if (isAccepted(report)) return "good";
+  return report.verdict === "failed" ? "bad" : "warn";
+}
+
 /** The result in a few words, without the score. */
 export function headline(report: GradeReport): string {
   const { verdict, reason, options, levels } = report;
   if (isSolved(report)) return isFromBrowser(report) ? "Solved in the browser" : "Solved";
+  const sole = soleProperty(report);
+  if (sole !== undefined && failsOnlyPolish(report)) return `${sole.id} is left to polish`;
+  if (sole !== undefined && verdict === "passed")
+    return options.replay === undefined ? `${sole.id} passed` : "this input passes now";
   if (reason === "rejected" && isOnlyOverLimits(report))
     return `${verdict}: a load test exceeds a limit`;
   if (reason === "missing-export" && isPython(report))
@@ -47,6 +59,7 @@ export function headline(report: GradeReport): string {
   if (!isAccepted(report))
     return reason === undefined ? verdict : `${verdict}: ${REASON_TEXT[reason]}`;
   if (report.unwrittenLevels !== undefined) return "the levels that you have written pass";
+  if (verdict === "passed" && scopeOf(report) === "trial") return "this trial passed";
   if (levels !== undefined && levels.judged < levels.of) return `level ${levels.judged} passed`;
   if (verdict !== "passed") return "the main rules hold";
   return !options.budget && scopeOf(report) === "properties" ? "properties passed" : "passed";
@@ -61,6 +74,7 @@ function isOnlyOverLimits({ properties }: GradeReport): boolean {
 /** The sentence under the headline. Unlike the report's `detail`, it counts polish apart from the idea. */
 export function detailOf(report: GradeReport): string | undefined {
   const { reason, properties, detail } = report;
+  if (failsOnlyPolish(report)) return "Polish is optional: you can solve the kata without it.";
   const count = polishLeft(properties).length;
   const isCount = reason === "rejected" || reason === "too-slow";
   if (!isCount || count === 0 || ideaHolds(report)) return detail;

@@ -9,7 +9,8 @@ import { budgetAdvice, unmeasuredNote } from "./budget-notes.ts";
 
 import { formatPoints } from "./grade-facts.ts";
 import { levelStep, levelsText } from "./level-text.ts";
-import { detailOf, headline, isAccepted, isSolved } from "./standing.ts";
+import { coverageNote, failsOnlyPolish, pointsAtStake } from "./partial-run.ts";
+import { detailOf, headline, isAccepted, isSolved, toneOf } from "./standing.ts";
 import { stopAdvice } from "./stop-advice.ts";
 import { UNWRITTEN_LEVELS_NOTE } from "./unwritten-levels.ts";
 
@@ -30,9 +31,9 @@ export function summaryBlock(
         : `${style.yellow(style.bold(`${MARKS.warning} The replay passes.`))}\n${wrap(withoutControls(detail), width, "  ")}`;
     return `${passes}\n  For a score: ${attemptCommand(report, "grade")}`;
   }
-  const total = `${formatPoints(score.points)}/100`;
-  const parts = partsOf(report);
-  const hasScore = verdict !== "ungradable" && !isReplay;
+  const atStake = pointsAtStake(report);
+  const total = `${formatPoints(score.points)}/${atStake}`;
+  const parts = atStake === score.of ? partsOf(report) : "";
   const solved = isSolved(report);
   const title = paintTitle(
     report,
@@ -42,10 +43,8 @@ export function summaryBlock(
   const sentences = [
     isAccepted(report) ? polishNote(report) : detailOf(report),
     levelsText(report),
-    hasScore && !solved ? `Score ${total}  ${parts}` : undefined,
-    hasScore && score.judged < 100
-      ? `This run covered ${formatPoints(score.judged)} of the 100 points.`
-      : undefined,
+    atStake !== undefined && !solved ? `Score ${total}  ${parts}`.trimEnd() : undefined,
+    coverageNote(report),
     scopeNote(report),
   ].flatMap((text) => (text === undefined ? [] : wrap(withoutControls(text), width, "  ")));
   const run = `${(times.totalMs / 1000).toFixed(1)} s, seed ${report.seed}, spec ${report.specHash}`;
@@ -67,8 +66,9 @@ function partsOf({ score, isSystem }: GradeReport): string {
 }
 
 function paintTitle(report: GradeReport, title: string, style: Style): string {
-  if (isAccepted(report)) return style.green(style.bold(`${MARKS.good} ${title}`));
-  if (report.verdict === "failed") return style.red(style.bold(`${MARKS.bad} ${title}`));
+  const tone = toneOf(report);
+  if (tone === "good") return style.green(style.bold(`${MARKS.good} ${title}`));
+  if (tone === "bad") return style.red(style.bold(`${MARKS.bad} ${title}`));
   const mark = report.verdict === "inconclusive" ? MARKS.part : MARKS.warning;
   return style.yellow(style.bold(`${mark} ${title}`));
 }
@@ -94,12 +94,13 @@ function scopeNote(report: GradeReport): string | undefined {
 }
 
 function nextStep(report: GradeReport, retryCommand: string): string {
-  const { kata, verdict, reason, score } = report;
+  const { kata, verdict, reason, score, options } = report;
   if (isSolved(report))
     return report.advisory === true ? "" : `Compare with ours: kata review ${kata}`;
   if (isAccepted(report) && report.unwrittenLevels !== undefined)
     return `Read the interface and the rules of what is left: kata show ${kata}`;
-  if (isAccepted(report)) return `For a full grade: ${attemptCommand(report, "grade")}`;
+  if (isAccepted(report) || failsOnlyPolish(report))
+    return `For a full grade: ${attemptCommand(report, "grade")}`;
   if (reason === "over-budget") {
     return `${budgetAdvice(report)} Stuck? kata hint ${kata}`;
   }
@@ -107,7 +108,8 @@ function nextStep(report: GradeReport, retryCommand: string): string {
   if (advice !== undefined) return `${advice} Stuck? kata hint ${kata}`;
   if (reason === "crashed" || reason === "tampered" || verdict === "ungradable")
     return `Fix it and grade again: ${retryCommand}`;
-  if (reason === "rejected" && score.properties === 0) return `Read the rules: kata show ${kata}`;
+  const failsAll = score.properties === 0 && options.only === undefined;
+  if (reason === "rejected" && failsAll) return `Read the rules: kata show ${kata}`;
   if (reason === "rejected") return `Stuck? kata hint ${kata}`;
   return "";
 }

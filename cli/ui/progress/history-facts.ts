@@ -47,8 +47,9 @@ export function factsOf(attempt: PastAttempt): string[] {
 }
 
 /** The verdict column of a grade. */
-export function verdictOf({ solved, verdict, reason }: PastGrade): string {
+export function verdictOf({ solved, verdict, reason, scope }: PastGrade): string {
   if (solved) return "solved";
+  if (reason === "rejected" && scope === "trial") return "a property fails";
   if (reason === "rejected") return "not solved yet";
   return reason === undefined ? verdict : `${verdict}: ${reason}`;
 }

@@ -6,36 +6,37 @@ import { unmeasuredNote } from "../grade/budget-notes.ts";
 import { isUnwritten } from "../grade/failure-facts.ts";
 import { formatPoints } from "../grade/grade-facts.ts";
 import { levelsText } from "../grade/level-text.ts";
+import { coverageNote, pointsAtStake } from "../grade/partial-run.ts";
 import { rankFailures } from "../grade/rank-failures.ts";
-import { detailOf, headline, isAccepted } from "../grade/standing.ts";
+import { detailOf, headline, isAccepted, toneOf } from "../grade/standing.ts";
 import { stopAdvice } from "../grade/stop-advice.ts";
 import { UNWRITTEN_LEVELS_NOTE } from "../grade/unwritten-levels.ts";
 import { RuleText } from "./rule-text.tsx";
 import { VerdictCard } from "./verdict-card.tsx";
 
 export function GradeSummary({ report }: { readonly report: GradeReport }): ReactNode {
-  const { verdict, score, isSystem } = report;
-  const tone = isAccepted(report) ? "good" : verdict === "failed" ? "bad" : "warn";
-  const hasScore = verdict !== "ungradable";
+  const { score, isSystem } = report;
+  const atStake = pointsAtStake(report);
   return (
     <VerdictCard
-      tone={tone}
-      score={hasScore ? { points: formatPoints(score.points), of: 100 } : undefined}
+      tone={toneOf(report)}
+      score={
+        atStake === undefined ? undefined : { points: formatPoints(score.points), of: atStake }
+      }
       headline={headline(report)}
     >
       <p>
         {levelsText(report)} {!isAccepted(report) && detailOf(report)}{" "}
         {!isAccepted(report) && stopAdvice(report)}{" "}
-        {report.unwrittenLevels ? UNWRITTEN_LEVELS_NOTE : unmeasuredNote(report)}
+        {report.unwrittenLevels ? UNWRITTEN_LEVELS_NOTE : unmeasuredNote(report)}{" "}
+        {coverageNote(report)}
       </p>
       <BrokenRule report={report} />
-      {hasScore && (
+      {atStake === score.of && (
         <p className="soft">
           Correctness: {formatPoints(score.properties)} of {PROPERTY_POINTS}.{" "}
           {isSystem ? "Bonus for passing everything" : "Speed and memory"}:{" "}
           {formatPoints(score.budgets)} of {BUDGET_POINTS}.
-          {score.judged < 100 &&
-            ` This grade covered ${formatPoints(score.judged)} of the 100 points.`}
         </p>
       )}
     </VerdictCard>
