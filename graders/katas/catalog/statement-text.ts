@@ -1,3 +1,4 @@
+import { LEVEL_MARK } from "./levels/statement-blocks.ts";
 import { resolveCitations } from "./shared-rules.ts";
 
 /** The sections needed to get started, in addition to the opening. */
@@ -5,7 +6,7 @@ const OVERVIEW = /^## (Why it is asked|Interface|Examples)\s/;
 
 /** The statement for a candidate: with the shared rules that it cites, and without its hints. */
 export function fullStatement(markdown: string, slug: string): string {
-  return markedStatement(markdown, slug).replaceAll(/\s*<!-- level \d -->/g, "");
+  return markedStatement(markdown, slug).replaceAll(new RegExp(LEVEL_MARK, "g"), "");
 }
 
 /** The same, with the comments that hide a paragraph until a level opens. */
@@ -16,11 +17,19 @@ export function markedStatement(markdown: string, slug: string): string {
     .map((section) => {
       if (/^## Hints\s/.test(section))
         return `## Hints\n\nOne at a time, mildest first: \`kata hint ${slug}\`\n\n`;
+      if (/^## Interface\s/.test(section)) return section + kitPointer(markdown, slug);
       if (/^## Left to you\s/.test(section)) return section.replace("you", "you (not graded)");
       if (!/^## Contract\s/.test(section) || shared === "") return section;
       return `${section.replace(/^Shared rules: [S\d, ]+\.\s+/m, "")}## Shared rules\n\n${shared}\n`;
     })
     .join("");
+}
+
+/** A paragraph that says where the kit's API is; "" if the statement does not mention the kit. */
+function kitPointer(markdown: string, slug: string): string {
+  const [kit] = /\bkata[/_]kit\b/.exec(markdown) ?? [];
+  if (kit === undefined) return "";
+  return `For the API of \`${kit}\`, run \`kata show kit ${slug}\`.\n\n`;
 }
 
 /** For a copy of a statement in another folder, where links to neighboring pages would lead nowhere. */

@@ -76,6 +76,7 @@ export const SHOW = {
     "kata show caching --html",
     "kata show caching stale      one section",
     "kata show technologies       the pages on products, such as redis",
+    "kata show kit                the API of kata/kit",
     "kata show glossary           the words on the screen",
     "kata show glossary replay    one of them",
     "kata show bloom-filter --raw > bloom-filter.md",

@@ -1,5 +1,11 @@
 import { readFileSync } from "node:fs";
 import { pythonAdditions } from "../../../katas/catalog/levels/python-parts.ts";
+import {
+  type Block,
+  blocksOf,
+  joinBlocks,
+  levelOfCode,
+} from "../../../katas/catalog/levels/statement-blocks.ts";
 import { additionsOf } from "../../../katas/catalog/levels/stub-parts.ts";
 import type { KataOnDisk } from "../../../katas/catalog/read-index.ts";
 import { markedStatement, readFirstOf } from "../../../katas/catalog/statement-text.ts";
@@ -10,23 +16,30 @@ import { languageOf } from "../../../model/language.ts";
 
 type Kata = Pick<KataOnDisk, "slug" | "paths">;
 
-/** Hides a paragraph or list item in "Examples" or "Left to you" until a level opens. */
-const MARK = /\s*<!-- level (\d) -->/;
 /** Where a shared rule follows the rule that cites it. */
 const CITED_RULE_START = /(?<!-) (?=\*\*S\d+\.)/g;
+const NUMBERED_RULE = /^\d+\.\s/;
+const LOAD_TEST = /^- \*\*([\w-]+)\.\*\*/;
 
-/** The title and the parts for levels 1 through `level`, the newest first. */
+/** The title, the opening, and the parts for levels 1 through `level`, the newest first. */
 export function statementUpTo(kata: Kata, levels: readonly KataLevel[], level: number): string {
-  const markdown = readFileSync(kata.paths.statement, "utf8");
+  const markdown = withLf(readFileSync(kata.paths.statement, "utf8"));
   const { title } = parseStatement(markdown);
-  const opening = `This kata has ${levels.length} levels. Each opens when the one before it passes, and earlier rules keep applying.`;
-  const parts = levels.slice(0, level).map((_, at) => levelPart(kata, levels, at + 1));
-  const reading = readFirstOf(markdown);
-  const ending = reading === undefined ? [] : [`${reading}\n`];
-  return [`# ${title}\n\n${opening}\n`, ...parts.reverse(), ...ending].join("\n");
+  const statement = markedStatement(markdown, kata.slug);
+  const why = textOfLevel(blocksUnder(statement, "Why it is asked"), levels, 1);
+  const parts = levels.slice(0, level).map((_, at) => levelPart(kata, levels, at + 1).trimEnd());
+  const paragraphs = [
+    `# ${title}`,
+    textOfLevel(openingOf(statement), levels, 1),
+    `This kata has ${levels.length} levels. Each opens when the one before it passes, and earlier rules keep applying.`,
+    why && `## Why it is asked\n\n${why}`,
+    ...parts.reverse(),
+    readFirstOf(markdown) ?? "",
+  ];
+  return `${paragraphs.filter((text) => text !== "").join("\n\n")}\n`;
 }
 
-/** What one level adds to the statement. */
+/** What one level adds to the statement. Text that belongs to no later level is in the first. */
 export function levelPart(
   { slug, paths }: Kata,
   levels: readonly KataLevel[],
@@ -36,41 +49,49 @@ export function levelPart(
   const { title = "", task = "", rules = [], properties = [] } = levels[level - 1] ?? {};
   const { rules: texts } = parseStatement(markdown);
   const statement = markedStatement(markdown, slug);
+  const under = (heading: string): Block[] => blocksUnder(statement, heading);
+  const prose = (blocks: readonly Block[]): string => textOfLevel(blocks, levels, level);
+  // These sections may excuse a candidate from something, so only a mark hides their text.
+  const marked = (heading: string): string =>
+    joinBlocks(under(heading).filter(({ markedLevel = 1 }) => markedLevel === level));
+
   const isPython = languageOf(paths.stub) === "python";
   const additions = isPython ? pythonAdditions : additionsText;
   const code = declarationsOf(additions(readFileSync(paths.stub, "utf8"), levels, level));
-  const blocksForLevel = (heading: string): string =>
-    bodyOf(statement, heading)
-      .split(/\n(?=- )|\n\n/)
-      .filter((block) => Number(MARK.exec(block)?.[1] ?? 1) === level)
-      .map((block) => block.replace(MARK, ""))
-      .reduce((text, block) => `${text}${block.startsWith("- ") ? "\n" : "\n\n"}${block}`, "")
-      .trim();
+  const wholeStub = under("Interface").find(({ text }) => text.startsWith("```"));
   // Shared rules that a rule cites are part of its text.
-  const uncited =
-    level === 1
-      ? bodyOf(statement, "Shared rules")
-          .split("\n")
-          .filter((line) => ![...texts.values()].some(({ text }) => text.includes(line.slice(2))))
-      : [];
-  const sections = {
-    Interface: code === "" ? "" : `\`\`\`${isPython ? "python" : "ts"}\n${code}\n\`\`\``,
-    Rules: [...rules.map((rule) => `- Rule ${rule}. ${texts.get(rule)?.text}`), ...uncited]
-      .join("\n")
-      .replaceAll(CITED_RULE_START, "\n- "),
-    Budgets: level === levels.length ? bodyOf(statement, "Budgets") : "",
-    Acts: bodyOf(statement, "Acts")
-      .split(/\n(?=- )/)
-      .filter((item) => properties.some((id) => item.startsWith(`- **${id}.**`)))
-      .join("\n")
-      .trim(),
-    Examples: blocksForLevel("Examples"),
-    "Left to you (not graded)": blocksForLevel("Left to you"),
-  };
-  const written = Object.entries(sections).flatMap(([heading, body]) =>
-    body === "" ? [] : [`### ${heading}`, body],
+  const uncited = (level === 1 ? under("Shared rules") : [])
+    .map(({ text }) => text)
+    .filter((line) => ![...texts.values()].some(({ text }) => text.includes(line.slice(2))));
+  const loadTests = under("Acts").filter(({ text }) =>
+    properties.includes(LOAD_TEST.exec(text)?.[1] ?? ""),
   );
-  return `${[`## Level ${level} of ${levels.length}: ${title}`, task, ...written].join("\n\n")}\n`;
+  const sections = {
+    Interface: [
+      code && `\`\`\`${isPython ? "python" : "ts"}\n${code}\n\`\`\``,
+      prose(under("Interface").filter(({ text }) => text !== wholeStub?.text)),
+    ],
+    Rules: [
+      prose(under("Contract").filter(({ text }) => !NUMBERED_RULE.test(text))),
+      [...rules.map((rule) => `- Rule ${rule}. ${texts.get(rule)?.text}`), ...uncited]
+        .join("\n")
+        .replaceAll(CITED_RULE_START, "\n- "),
+    ],
+    Budgets: level === levels.length ? [joinBlocks(under("Budgets"))] : [],
+    Acts: [prose(under("Acts").filter(({ text }) => !LOAD_TEST.test(text))), joinBlocks(loadTests)],
+    Examples: [marked("Examples")],
+    "Left to you (not graded)": [marked("Left to you")],
+  };
+  const paragraphs = [
+    `## Level ${level} of ${levels.length}: ${title}`,
+    task,
+    // The first level's share of these stands above all levels.
+    level === 1 ? "" : prose([...openingOf(statement), ...under("Why it is asked")]),
+    ...Object.entries(sections).flatMap(([heading, parts]) =>
+      parts.join("") === "" ? [] : [`### ${heading}`, ...parts],
+    ),
+  ];
+  return `${paragraphs.filter((text) => text !== "").join("\n\n")}\n`;
 }
 
 /** The code that a level adds. Members are listed under the name of their class or interface. */
@@ -88,7 +109,21 @@ export function additionsText(
     .join("\n\n");
 }
 
-function bodyOf(statement: string, heading: string): string {
+/** The blocks that a level reveals: those with its mark, and those whose code needs that level. */
+function textOfLevel(
+  blocks: readonly Block[],
+  levels: readonly KataLevel[],
+  level: number,
+): string {
+  return joinBlocks(blocks.filter((it) => (it.markedLevel ?? levelOfCode(it, levels)) === level));
+}
+
+function openingOf(statement: string): Block[] {
+  const [opening = ""] = statement.split(/^(?=## )/m);
+  return blocksOf(opening.replace(/^\uFEFF?# .*/m, ""));
+}
+
+function blocksUnder(statement: string, heading: string): Block[] {
   const section = statement.split(/^(?=## )/m).find((it) => it.startsWith(`## ${heading}`)) ?? "";
-  return section.replace(/^.*/, "").trim();
+  return blocksOf(section.replace(/^.*/, ""));
 }

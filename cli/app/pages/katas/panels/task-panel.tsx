@@ -19,6 +19,11 @@ export function TaskPanel({ chapter, statement }: OpenKata): ReactElement {
         </p>
       )}
       <Markdown document={document} />
+      {statement.text.includes("kata/kit") && (
+        <p className="soft">
+          <Link href={ADDRESS.manualPage("authoring/harness/kit")}>The API of kata/kit</Link>
+        </p>
+      )}
     </>
   );
 }

@@ -56,6 +56,7 @@ export async function run(ctx: CliContext, args: ArgsOf<typeof SHOW>): Promise<E
   const slugs = index.map((entry) => entry.slug);
   const isKata = slugs.includes(slug);
   if (!isKata && slug === "glossary") return showGlossary(ctx, args);
+  if (!isKata && slug === "kit") return showKit(ctx, args);
   const packLessons = isKata ? [] : readPackLessons(ctx);
   const ofPack = packLessons.find(({ name }) => name === idOfName(slug));
   const lesson = isKata ? undefined : (ofPack ?? (await findReading(ctx, slug, section)));
@@ -68,6 +69,7 @@ export async function run(ctx: CliContext, args: ArgsOf<typeof SHOW>): Promise<E
   if (!isKata && lesson === undefined)
     rejectMisspelledReading(slug, slugs, [
       "glossary",
+      "kit",
       ...lessonNames(ctx.root),
       ...technologyNames(ctx.root),
       ...packLessons.map(({ name }) => nameOfId(name)),
@@ -98,6 +100,18 @@ async function showGlossary(
   if (markdown === undefined) throw noSection(section ?? "", "the glossary has no such term");
   if (html === true) (await import("./open-page.ts")).openText(ctx, "glossary", markdown);
   else ctx.stdout.write(raw === true ? markdown : lessonText(markdown, "glossary", ctx));
+  return EXIT.ok;
+}
+
+async function showKit(
+  ctx: CliContext,
+  { section, html, raw }: ArgsOf<typeof SHOW>,
+): Promise<ExitCode> {
+  const markdown = await (await import("./kit-text.ts")).kitText(ctx, section);
+  if (markdown === undefined)
+    throw noSection(section ?? "", "use the name of a kata or of an export, such as Heap");
+  if (html === true) (await import("./open-page.ts")).openText(ctx, "kit", markdown);
+  else ctx.stdout.write(raw === true ? markdown : renderMarkdown(markdown, ctx));
   return EXIT.ok;
 }
 
@@ -170,12 +184,13 @@ async function statementMarkdown(
   const { paths } = inCurrentLanguage(ctx, await findKata(ctx, slug));
   const markdown = readFileSync(paths.statement, "utf8");
   if (raw === true) return markdown;
+  const stuck = `Stuck? \`kata hint ${slug}\`\n`;
   if (allLevels !== true && readLevels(paths).length > 0) {
     const { shownLevels } =
       await import("../../../../../graders/records/attempts/levels/shown-levels.ts");
     const shown = shownLevels(ctx, { slug, paths });
-    if (shown !== undefined) return shown;
+    if (shown !== undefined) return `${shown}\n${stuck}`;
   }
   const statement = fullStatement(markdown, slug);
-  return rules === true ? rulesOf(statement) : `${taskOf(statement)}Stuck? \`kata hint ${slug}\`\n`;
+  return rules === true ? rulesOf(statement) : taskOf(statement) + stuck;
 }
