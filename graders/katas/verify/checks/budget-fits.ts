@@ -34,5 +34,5 @@ function describe(budget: BudgetResult): string {
   if (ratio !== undefined) return `ratio ${ratio.toFixed(2)}, limit ${limit}`;
   if (bytes !== undefined) return `${decimals(bytes, 1)} bytes per element, limit ${limit}`;
   if (slope === undefined || referenceSlope === undefined) return why ?? "not measured";
-  return `slope ${decimals(slope, 2)}, reference ${decimals(referenceSlope, 2)}, limit +${limit}`;
+  return `time grows as size^${decimals(slope, 2)}, the reference's as size^${decimals(referenceSlope, 2)}, limit +${limit}`;
 }

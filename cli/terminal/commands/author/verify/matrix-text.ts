@@ -7,6 +7,7 @@ type Kill = Verification["matrix"][string][number];
 
 const CELL_WIDTH = 10;
 const NAME_WIDTH = 28;
+const PLANTED_TITLE = "Common bugs that kata planted in your solution";
 
 /**
  * Shows what catches each wrong answer, as a table with numbered columns, or as a list if the
@@ -25,11 +26,11 @@ export function matrixText(
   ].filter((id) => names.some((name) => matrix[name]?.some(({ killer }) => killer === id)));
   const title = style.bold(`What catches each mistake in ${kata}`);
   const legend =
-    "The run that breaks it at the common seed, and at how many of 10 other seeds it breaks too; " +
-    "a table or a budget has no seeds." +
+    '"3 9/10" means that the third input of a grade catches it, and so do 9 of 10 other seeds. ' +
+    "Fixed cases and budgets have no seeds." +
     (depth === "matrix"
       ? ""
-      : " Only the named killers were tried; --matrix tries every property.");
+      : ' Each mistake was tried only on the properties under its "Caught by"; --matrix tries them all.');
   const head = [title, wrap(legend, ctx.columns, "  "), ""];
   const isWide = 2 + NAME_WIDTH + killers.length * CELL_WIDTH <= ctx.columns;
   const body = isWide ? tableOf(matrix, killers) : linesOf(matrix, ctx.columns);
@@ -42,7 +43,7 @@ export function matrixText(
       "    ",
     ),
   );
-  if (planted.length > 0) body.push("", style.bold("Stock mistakes"), ...planted);
+  if (planted.length > 0) body.push("", style.bold(PLANTED_TITLE), ...planted);
   return `${[...head, ...body].join("\n")}\n`;
 }
 
