@@ -45,3 +45,10 @@ test("the walk-through of each of our katas repeats every follow-up question", (
   });
   expect(missing).toEqual([]);
 });
+
+test("a table of budgets explains its limits with one of its own", () => {
+  const table = "| Time: adds | 30× reference |\n| Growth: a hit (300–30,000) | 6.3× reference |";
+  expect(fullStatement(`# Cache\n\n## Budgets\n\n${table}\n\n## Examples\n`, "cache")).toMatch(
+    /reference \|\n\nThe reference is our solution[^]*slow down 6\.3 times as much as ours\.\n\n## Examples/,
+  );
+});

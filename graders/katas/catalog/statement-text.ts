@@ -18,6 +18,7 @@ export function markedStatement(markdown: string, slug: string): string {
       if (/^## Hints\s/.test(section))
         return `## Hints\n\nOne at a time, mildest first: \`kata hint ${slug}\`\n\n`;
       if (/^## Interface\s/.test(section)) return section + kitPointer(markdown, slug);
+      if (/^## Budgets\s/.test(section)) return withBudgetLegend(section);
       if (/^## Left to you\s/.test(section)) return section.replace("you", "you (not graded)");
       if (!/^## Contract\s/.test(section) || shared === "") return section;
       return `${section.replace(/^Shared rules: [S\d, ]+\.\s+/m, "")}## Shared rules\n\n${shared}\n`;
@@ -30,6 +31,20 @@ function kitPointer(markdown: string, slug: string): string {
   const [kit] = /\bkata[/_]kit\b/.exec(markdown) ?? [];
   if (kit === undefined) return "";
   return `For the API of \`${kit}\`, run \`kata show kit ${slug}\`.\n\n`;
+}
+
+/** Explains the limits under a table of budgets, such as "6.3× reference". */
+function withBudgetLegend(section: string): string {
+  if (!section.includes("× reference")) return section;
+  const growth = /^\| Growth: .*\| +([\d.,]+)× reference/m.exec(section)?.[1];
+  const sentences = ["The reference is our solution, measured in the same way."];
+  if (growth !== undefined) {
+    sentences.push(
+      `For growth, ${growth}× means that from the smallest size to the largest,`,
+      `your code may slow down ${growth} times as much as ours.`,
+    );
+  }
+  return `${section.trimEnd()}\n\n${sentences.join("\n")}\n\n`;
 }
 
 /** For a copy of a statement in another folder, where links to neighboring pages would lead nowhere. */
