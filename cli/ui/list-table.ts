@@ -45,7 +45,10 @@ export function listTable(
   lines.push(wrap(summary(rows, next), columns));
   if (rows.some(isOutdated)) {
     lines.push(
-      wrap(`${OUTDATED_MARK} graded by an older spec. Grade again: kata grade --outdated`, columns),
+      wrap(
+        `${OUTDATED_MARK} graded by an older version of the kata. Grade again: kata grade --outdated`,
+        columns,
+      ),
     );
   }
   lines.push("");
@@ -66,7 +69,7 @@ const FACTS_WIDTH = 2 + 12 + 2 + 8 + 2 + 13;
 
 const PYTHON_MARK = "py";
 
-/** Follows the points of a grade that used an older spec. */
+/** Follows the points of a grade that used an older version of the kata. */
 const OUTDATED_MARK = "*";
 
 function isOutdated({ record, ...entry }: ListRow): boolean {

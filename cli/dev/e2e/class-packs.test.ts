@@ -204,7 +204,7 @@ describe.skipIf(process.platform !== "linux")("autograders", () => {
     });
     expect(step).toMatchObject({
       status: 1,
-      stdout: expect.stringMatching(/violated[^]*1 student/),
+      stdout: expect.stringMatching(/ {2}failed\n[^]*1 student/),
     });
   });
 

@@ -98,7 +98,7 @@ describe("after an upgrade", () => {
     const before = await folder.kata(["list"]);
     expect(before.stdout).toMatch(/tally .*✓ solved 100\*/);
     expect(before.stdout).toContain(
-      "* graded by an older spec. Grade again: kata grade --outdated",
+      "* graded by an older version of the kata. Grade again: kata grade --outdated",
     );
     expect((await folder.kata(["history"])).stdout).toMatch(/^tally .* 100\* /m);
     expect((await folder.kata(["status"])).stdout).toContain(
@@ -107,8 +107,8 @@ describe("after an upgrade", () => {
 
     const run = await folder.kata(["regrade"]);
     expect(run).toMatchObject({ code: 0, stderr: "" });
-    expect(run.stdout).toContain("✓ tally: solved, 100 points (as before, a newer spec)");
-    expect((await folder.kata(["list"])).stdout).not.toContain("older spec");
+    expect(run.stdout).toContain("✓ tally: solved, 100 points (as before, a newer version)");
+    expect((await folder.kata(["list"])).stdout).not.toContain("older version");
     const [tally] = await histories();
     expect(
       tally?.attempts[0]?.grades.map((grade) => [grade.isByOlderSpec, grade.isRegrade]),

@@ -140,7 +140,7 @@ test("a page of a system draws the hot part red, and marks the events in its cha
 test("the history page has every grade and its plots", () => {
   const text = html("history");
   expect(text).toMatch(/aria-label="tally: points of full grades over time"/);
-  expect(text).toMatch(/aria-label="tally: time against the reference, over time"/);
+  expect(text).toMatch(/aria-label="tally: time against our solution(?:'|&#x27;)s, over time"/);
   expect(text).toMatch(/Minutes from start to solved.*<progress/);
   expect(text.match(/<td>\d{4}-\d\d-\d\d \d\d:\d\d<\/td>/g)).toHaveLength(6);
 });

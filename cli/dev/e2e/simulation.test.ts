@@ -30,7 +30,7 @@ test("a failure of a cluster is a story, a page and a token that tells it again"
   expect(again.code).toBe(0);
   expect(JSON.parse(again.stdout)).toMatchObject({ story });
   const text = await runCli(cwd, trace, env);
-  expect(text.stdout).toContain("heard-once violated");
+  expect(text.stdout).toContain("heard-once failed");
   for (const line of text.stdout.split("\n")) expect(line.length).toBeLessThanOrEqual(80);
   const fixed = await runCli(cwd, trace.with(3, own("solution.ts")), env);
   expect(fixed.stdout).toContain("This input passes now");

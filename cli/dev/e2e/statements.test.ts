@@ -35,7 +35,7 @@ test("a cited shared rule is printed with the rules, and with a failure after it
   const grade = await place.asCollection(["grade", "high-water-mark", "--file", "a.ts"]);
   expect(grade.stdout).toMatch(/S3\)\.\s+S2\.\s+Copies[^]*S3\.\s+Instances/);
   expect(grade.stdout).toMatch(
-    /starts-at-zero {2}violated\n {2}Goal +a new mark stands at 0\n {2}Rule 1/,
+    /starts-at-zero {2}failed\n {2}Goal +a new mark stands at 0\n {2}Rule 1/,
   );
 
   place.edit(STATEMENT, "S3]", "S99]");

@@ -34,12 +34,12 @@ export class GradeProgressLine {
         this.#done += 1;
         break;
       case "budget":
-        this.#line.show(`Timing ${progress.id} against the reference…`, this.#result);
+        this.#line.show(`Timing ${progress.id} against our solution…`, this.#result);
         break;
       case "spec-changed":
         this.#line.clear();
         this.#ctx.stderr.write(
-          "The spec has changed since this token was made, so it may replay a different input.\n",
+          "The kata has changed since this token was made, so it may replay a different input.\n",
         );
         break;
     }

@@ -39,10 +39,10 @@ const terminal = (all: boolean) =>
 const page = gradeHtml(report, "/");
 
 test("the banner and the terminal quote only the broken rule", () => {
-  const banner = /class="[^"]*grade-summary[^]*?Correctness:/.exec(page)?.[0];
+  const banner = /class="[^"]*grade-summary[^]*?Properties:/.exec(page)?.[0];
   expect(banner).toContain("Text of 2.");
   expect(page).not.toContain("Text of 1.");
-  expect(terminal(false)).toContain("Rule 2: Text of 2.\n  This test also checks rule 1.");
+  expect(terminal(false)).toContain("Rule 2: Text of 2.\n  This property also checks rule 1.");
 });
 
 test("each replay token is printed once", () => {

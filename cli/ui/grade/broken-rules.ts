@@ -37,5 +37,5 @@ export function otherRulesText(
 ): string | undefined {
   const others = rules.filter((number) => !quoted.some(({ rule }) => rule === number));
   if (others.length === 0) return undefined;
-  return `This test also checks ${others.length === 1 ? "rule" : "rules"} ${others.join(", ")}.`;
+  return `This property also checks ${others.length === 1 ? "rule" : "rules"} ${others.join(", ")}.`;
 }

@@ -5,6 +5,7 @@ import { textWidth, type Style } from "../text/style.ts";
 import { wrap } from "../text/wrap.ts";
 import { bytesText } from "./bytes-text.ts";
 import { ADVISORY } from "./grade-facts.ts";
+import { OUTCOME_WORDS } from "./outcome-words.ts";
 
 /** A chart for each budget, one for the first that is over, or that and only a count of those that hold. */
 export type BudgetLayout = "all-charts" | "one-chart" | "only-open";
@@ -22,7 +23,7 @@ export function budgetBlock(
   const idWidth = Math.max(...shown.map(({ id }) => textWidth(id)));
   const charted = budgets.find(({ outcome, points }) => outcome === "over" && points !== undefined);
   return [
-    style.bold("Budgets"),
+    `${style.bold("Budgets")} (limits on speed and memory, compared with our solution)`,
     ...(hidden > 0 ? [`  ${markOf("within", style)} ${hidden} within the limit`] : []),
     ...shown.map((budget) => {
       const hasChart = layout === "all-charts" || budget === charted;
@@ -41,7 +42,7 @@ export function budgetText(
   hasChart = true,
 ): string {
   const { id, what, outcome } = budget;
-  const note = outcome === "within" || outcome === "not-run" ? "" : ` (${outcome})`;
+  const note = outcome === "within" || outcome === "not-run" ? "" : ` (${OUTCOME_WORDS[outcome]})`;
   const indent = " ".repeat(nameWidth + 6);
   const first = `  ${markOf(outcome, style)} ${padEnd(id, nameWidth)}  `;
   const line = wrap(`${measurementText(budget)}${note}; ${what}`, width, first, indent);
@@ -51,25 +52,25 @@ export function budgetText(
 /** A budget's measurements and limit, or why there are none. */
 export function measurementText({ outcome, kind, limit, why, ...measured }: BudgetResult): string {
   const { ratio, interval, slope, referenceSlope, bytes, referenceBytes } = measured;
-  const { count, referenceCount } = measured;
+  const { count, referenceCount, points } = measured;
   if (kind === "time" && ratio !== undefined) {
     const range =
-      interval === undefined ? "" : ` (range ${fixed(interval[0])} to ${fixed(interval[1])})`;
-    return `${fixed(ratio)}x the reference, limit ${limit}x${range}`;
+      interval === undefined ? "" : ` (likely ${fixed(interval[0])}x to ${fixed(interval[1])}x)`;
+    return `${fixed(ratio)}x our time${range}, limit ${limit}x`;
   }
   if (kind === "growth" && slope !== undefined) {
     const reason = why === undefined ? "" : `: ${why}`;
-    return `${growthText(slope, referenceSlope, limit, measured.points)}${reason}`;
+    return `${growthText(slope, referenceSlope, limit, points)}${reason}`;
   }
   if (kind === "count" && count !== undefined) {
     const times = ratio === undefined ? "" : ` (${fixed(ratio)}x)`;
-    const attempt = `${count.toLocaleString("en")}${times}`;
-    return `${attempt}, reference ${(referenceCount ?? 0).toLocaleString("en")}, limit ${limit}x`;
+    const ours = (referenceCount ?? 0).toLocaleString("en");
+    return `${count.toLocaleString("en")} against our ${ours}${times}, limit ${limit}x`;
   }
   if (kind === "memory" && bytes !== undefined) {
     const attempt = `${bytesText(bytes)} bytes each`;
     if (referenceBytes === undefined) return `${attempt}, limit ${limit}`;
-    return `${attempt}, limit ${limit}, reference ${bytesText(referenceBytes)}`;
+    return `${attempt} against our ${bytesText(referenceBytes)}, limit ${limit}`;
   }
   return `${outcome === "over" ? "too slow to measure" : "not judged"}: ${why ?? "no measurement"}`;
 }
@@ -85,9 +86,9 @@ function chartLines({ points = [] }: BudgetResult, indent: string): string[] {
     const reference =
       referenceMs === undefined || first.referenceMs === undefined
         ? ""
-        : `  ref${`${(referenceMs / first.referenceMs).toFixed(1)}x`.padStart(7)}`;
+        : `  ours${`${(referenceMs / first.referenceMs).toFixed(1)}x`.padStart(7)}`;
     const bar = isPlain() ? "" : `  ${"▇".repeat(1 + doublings)}`;
-    return `${indent}${size.toLocaleString("en").padStart(9)}${you}${reference}${bar}`;
+    return `${indent}size${size.toLocaleString("en").padStart(10)}${you}${reference}${bar}`;
   });
 }
 
@@ -96,17 +97,22 @@ function growthText(
   slope: number,
   referenceSlope: number | undefined,
   limit: number,
-  points: BudgetResult["points"] = [],
+  points: BudgetResult["points"],
 ): string {
-  const range = (points.at(-1)?.size ?? 1) / (points[0]?.size ?? 1);
-  const factor = (excess: number): string => `${(range ** excess).toFixed(1)}x`;
+  const factor = (excess: number): string => growthFactor(excess, points);
   if (referenceSlope === undefined) {
-    return `${factor(slope)} growth, limit ${factor(limit)} the reference's`;
+    return `slows down ${factor(slope)} as it grows, limit ${factor(limit)} as much as ours`;
   }
-  if (range === 1) {
-    return `slope ${fixed(slope)}, reference ${fixed(referenceSlope)}, limit ${fixed(referenceSlope + limit)}`;
-  }
-  return `${factor(slope - referenceSlope)} the reference's growth, limit ${factor(limit)}`;
+  return `slows down ${factor(slope - referenceSlope)} as much as ours as it grows, limit ${factor(limit)}`;
+}
+
+/**
+ * A log-log slope as the factor by which time grows from the smallest size to the largest. Without
+ * two sizes, it is the factor for ten times the size.
+ */
+export function growthFactor(slope: number, points: BudgetResult["points"] = []): string {
+  const range = points.length < 2 ? 10 : (points.at(-1)?.size ?? 1) / (points[0]?.size ?? 1);
+  return `${(range ** slope).toFixed(1)}x`;
 }
 
 function markOf(outcome: BudgetResult["outcome"], style: Style): string {

@@ -19,6 +19,7 @@ import { debugAdvice, frameIn, replayCommand } from "./attempt-pointers.ts";
 import { isPython, stripMarkdown } from "./grade-facts.ts";
 import { foldRepeats } from "./fold-repeats.ts";
 import { withCodePoints } from "./look-alikes.ts";
+import { outcomeText } from "./outcome-words.ts";
 
 /** How much of each part of a failure is shown. */
 export interface FailureLimits {
@@ -63,11 +64,11 @@ export function failureBlock(
   width: number,
   limits: FailureLimits = DEFAULT_LIMITS,
 ): string {
-  const { id, claim, outcome, polish, isAct, act, replay } = property;
+  const { id, claim, polish, isAct, act, replay } = property;
   const failure = property.failure && withCodePoints(property.failure);
   const canDebug = replay !== undefined && !isPython(report);
   const mark = polish ? style.yellow(MARKS.warning) : style.red(MARKS.bad);
-  const lines = [`${mark} ${style.bold(id)}  ${outcome}${polish ? " (polish)" : ""}`];
+  const lines = [`${mark} ${style.bold(id)}  ${outcomeText(property)}`];
   lines.push(field("Goal", claim, width));
   // A trace leaves room only for the rules' names.
   const rulesInFull = failure?.story ? 0 : limits.rulesInFull;

@@ -104,7 +104,7 @@ describe("the most telling failure", () => {
     const text = show(report);
     expect(text.match(/check of \w+/g)).toEqual(["check of short"]);
     expect(text).toMatch(
-      /✗ long +goal: the claim of long\nPolish, for later \(7 points\): bad-size\n.*--all\n\n✗ failed/,
+      /✗ long +goal: the claim of long\nOptional polish, for later \(7 points\): bad-size\n.*--all\n\n✗ failed/,
     );
     expect(text).not.toContain("open(-1)");
   });
@@ -247,7 +247,7 @@ describe("with the command and the next prompt, 50 rows hold", () => {
     const text = show(report);
     expect(rowsOf(text, 80)).toBeLessThanOrEqual(48);
     expect(text).toMatch(kept);
-    expect(text).toMatch(/--all\n[^]*seed 1/);
+    expect(text).toMatch(/--all\n[^]*Took 0\.0 s/);
     expect(rowsOf(show(report, { all: true }), 80)).toBeGreaterThan(48);
   });
 });
@@ -277,7 +277,7 @@ describe.each([
   test("counts polish apart from the idea", () => {
     const report = rejected([broken("order"), ...times(4, (at) => badInput(`bad-${at}`, 1))]);
     expect(render(report)).toMatch(
-      /fails 1 of 1 main test\. It also fails 4 tests of edge cases, which\s+can\s+wait/,
+      /fails 5 of 5 properties\. Of those, 4 are polish: edge cases that\s+can\s+wait/,
     );
   });
 

@@ -12,6 +12,7 @@ import { breakLongWords } from "./break-long-words.ts";
 import { replayCommand } from "./attempt-pointers.ts";
 import { formatPoints } from "./grade-facts.ts";
 import { missedCases } from "./missed-cases.ts";
+import { OUTCOME_WORDS } from "./outcome-words.ts";
 
 /** A line for each case, cases packed into paragraphs, or only the first few of them. */
 export type CaseLayout = "lines" | "packed" | "few";
@@ -31,7 +32,8 @@ export function polishBlock(
   const lines = left.flatMap((property) => {
     const { id, claim, rules, outcome, failure, replay } = property;
     const cited = rules.length === 0 ? "" : `${plural(rules.length, "rule")} ${rules.join(", ")}, `;
-    const note = outcome === "violated" || outcome === "errored" ? "" : `, ${outcome}`;
+    const note =
+      outcome === "violated" || outcome === "errored" ? "" : `, ${OUTCOME_WORDS[outcome]}`;
     const head = `${style.bold(id)} (${cited}${pointsOf([property])}${note})`;
     const text = claim === undefined ? head : `${head}, goal: ${withoutControls(claim)}`;
     // A table's case names its input. Any other failure needs its steps or input to make sense.
@@ -49,7 +51,7 @@ export function polishBlock(
 export function polishLine(left: readonly PropertyResult[], style: Style, width: number): string {
   if (left.length === 0) return "";
   const ids = left.map(({ id }) => id).join(", ");
-  return style.dim(ellipsize(`Polish, for later (${pointsOf(left)}): ${ids}`, width));
+  return style.dim(ellipsize(`Optional polish, for later (${pointsOf(left)}): ${ids}`, width));
 }
 
 /** The failing cases of a property, under what was expected of them. */

@@ -13,9 +13,10 @@ import { wrap } from "../text/wrap.ts";
 import { frameIn } from "./attempt-pointers.ts";
 import { unwrittenMethod } from "./failure-facts.ts";
 import { formatPoints } from "./grade-facts.ts";
+import { OUTCOME_WORDS, outcomeText } from "./outcome-words.ts";
 
 /** The columns that a property's line needs besides its ID and mark: points and the longest outcome. */
-const RESULT_WIDTH = 28;
+const RESULT_WIDTH = 33;
 
 /** Every property with its points. */
 export function propertyTable(
@@ -33,7 +34,7 @@ export function propertyTable(
     const { id, outcome } = property;
     const worth = formatPoints(property.worth);
     const got = outcome === "held" ? worth : "0";
-    const note = outcome === "held" ? "" : `  ${isPolishLeft(property) ? "to polish" : outcome}`;
+    const note = outcome === "held" ? "" : `  ${outcomeText(property)}`;
     const value = `${got.padStart(4)} of ${worth.padStart(4)}${note}`;
     const name = isNarrow ? `${id}\n    ` : `${padEnd(id, idWidth)}  `;
     return `  ${markOf(property, style)} ${name}${value}`;
@@ -73,7 +74,7 @@ function failureList(
   const lines = failed.map(({ id, outcome, claim, failure }) => {
     const isAnswer = outcome === "violated" || outcome === "errored";
     const subject = claim === undefined ? failure?.what : `goal: ${claim}`;
-    const text = withoutControls((isAnswer ? subject : undefined) ?? outcome);
+    const text = withoutControls((isAnswer ? subject : undefined) ?? OUTCOME_WORDS[outcome]);
     const room = width - MARKS.bad.length - 3;
     return `  ${style.red(MARKS.bad)} ${ellipsize(`${padEnd(id, idWidth)}  ${text}`, room)}`;
   });
@@ -98,7 +99,7 @@ export function unwrittenBlock(
     .map(([name, { line, ids }]) => {
       const place = line === "" ? name : `${name}, line ${line}`;
       const headline = style.bold(`Not written yet: ${place}`);
-      const text = wrap(`These checks need that code: ${ids.join(", ")}.`, width, "  ");
+      const text = wrap(`These properties need that code: ${ids.join(", ")}.`, width, "  ");
       return `${style.yellow(MARKS.warning)} ${headline}\n${text}`;
     })
     .join("\n");

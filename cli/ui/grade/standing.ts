@@ -11,7 +11,7 @@ import { failsOnlyPolish, soleProperty } from "./partial-run.ts";
 
 const REASON_TEXT: Readonly<Record<NonNullable<GradeReport["reason"]>, string>> = {
   rejected: "your code breaks a rule",
-  "too-slow": "a check took too long",
+  "too-slow": "a property took too long",
   "over-budget": "the answers are correct, but a budget is exceeded",
   "timed-out": "your code did not finish in time",
   "memory-limit": "your code ran out of memory",
@@ -82,8 +82,7 @@ export function detailOf(report: GradeReport): string | undefined {
   if (judgeFailures(main) === undefined)
     return `${count} ${plural(count, "property is", "properties are")} left to polish.`;
   const failed = main.filter(({ outcome }) => outcome !== "held" && outcome !== "not-run").length;
-  const edgeCases = `${count} ${plural(count, "test")} of edge cases`;
-  return `Your code fails ${failed} of ${main.length} main ${plural(main.length, "test")}. It also fails ${edgeCases}, which can wait.`;
+  return `Your code fails ${failed + count} of ${properties.length} properties. Of those, ${count} ${plural(count, "is", "are")} polish: edge cases that can wait.`;
 }
 
 /** The result of the properties in a sentence or two, while the budgets are still being measured. */

@@ -21,7 +21,7 @@ export function summaryBlock(
   width: number,
   retryCommand: string,
 ): string {
-  const { verdict, score, options, times } = report;
+  const { verdict, score, options } = report;
   const isReplay = options.replay !== undefined;
   if (isReplay && verdict === "passed") {
     const { detail } = report;
@@ -47,14 +47,20 @@ export function summaryBlock(
     coverageNote(report),
     scopeNote(report),
   ].flatMap((text) => (text === undefined ? [] : wrap(withoutControls(text), width, "  ")));
-  const run = `${(times.totalMs / 1000).toFixed(1)} s, seed ${report.seed}, spec ${report.specHash}`;
   const next = isReplay ? "" : (levelStep(report) ?? nextStep(report, retryCommand));
   return [
     solved ? wrap(`${title} ${parts}`, width, "", "  ") : title,
     ...sentences.map((line) => line.replace(`Score ${total}`, `Score ${style.bold(total)}`)),
-    style.dim(wrap(run, width, "  ")),
+    style.dim(wrap(runNote(report), width, "  ")),
     ...(next === "" ? [] : [wrap(next, width, "  ")]),
   ].join("\n");
+}
+
+/** How long the grade took, and what its two least familiar words mean. */
+function runNote({ times, seed, verdict, options }: GradeReport): string {
+  const took = `Took ${(times.totalMs / 1000).toFixed(1)} s.`;
+  if (verdict === "ungradable" || options.replay !== undefined) return took;
+  return `${took} A property tests a rule on many inputs, here from seed ${seed}.`;
 }
 
 function partsOf({ score, isSystem }: GradeReport): string {
@@ -62,7 +68,7 @@ function partsOf({ score, isSystem }: GradeReport): string {
   const bonus = `${formatPoints(score.budgets)}/${BUDGET_POINTS}`;
   return isSystem === true
     ? `(properties and load tests ${earned}, bonus for passing them all ${bonus})`
-    : `(properties ${earned}, budgets ${bonus})`;
+    : `(properties ${earned}, speed and memory ${bonus})`;
 }
 
 function paintTitle(report: GradeReport, title: string, style: Style): string {

@@ -54,7 +54,7 @@ function KataLine({ slug, isCore, state, best, isByOlderSpec }: KataProgress): R
     isCore && "core",
     STATES[state],
     best !== null && `${best} points`,
-    isByOlderSpec && "older spec",
+    isByOlderSpec && "older version",
   ];
   return (
     <li>

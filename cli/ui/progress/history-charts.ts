@@ -54,17 +54,17 @@ export function ratioChart(
   const values = [...timed.map(ratioOf), 1];
   const summaries = timed.map((grade) => `${localTime(grade.at)} ${ratioOf(grade).toFixed(2)}x`);
   return {
-    title: `${kata}: time against the reference, over time`,
+    title: `${kata}: time against our solution's, over time`,
     description: `Geometric mean of the time budgets' ratios. ${summaries.join("; ")}.`,
     x,
     y: logAxis(
-      "times the reference (logarithmic)",
+      "times our solution's (logarithmic)",
       values,
       [PLOT.bottom, PLOT.top],
       formatMultiple,
     ),
     series: [
-      { name: "reference", look: "reference", points: reference },
+      { name: "our solution", look: "reference", points: reference },
       ...bySpec(timed, ratioOf),
     ],
   };
@@ -119,14 +119,14 @@ function bySpec(grades: readonly PastGrade[], valueOf: (grade: PastGrade) => num
   const older = grades.filter(({ isByOlderSpec }) => isByOlderSpec).map(pointOf);
   const current = grades.filter(({ isByOlderSpec }) => !isByOlderSpec).map(pointOf);
   const series: Series[] = [
-    { name: "by an older spec", look: "reference", mark: "square", points: older },
+    { name: "by an older version", look: "reference", mark: "square", points: older },
     { name: "your grades", look: "mine", mark: "dot", points: current },
   ];
   return series.filter(({ points }) => points.length > 0);
 }
 
 function describeGrade({ solved, verdict, points, isWhole, isByOlderSpec }: PastGrade): string {
-  return `${solved ? "solved" : verdict} ${points}${isWhole ? "" : " without budgets"}${isByOlderSpec ? " by an older spec" : ""}`;
+  return `${solved ? "solved" : verdict} ${points}${isWhole ? "" : " without budgets"}${isByOlderSpec ? " by an older version" : ""}`;
 }
 
 /** The history file may have been edited by hand. */

@@ -40,7 +40,7 @@ export function factsOf(attempt: PastAttempt): string[] {
     ...(isUnsolved ? [] : [`solved after ${minutesToSolve} min`]),
     ...(timedMinutes === undefined ? [] : [`clock of ${timedMinutes} min`]),
     ...(over > 0 ? [`${over} min over`] : []),
-    ...(ratio === undefined ? [] : [`${ratioText(ratio)} the reference`]),
+    ...(ratio === undefined ? [] : [`${ratioText(ratio)} our solution's time`]),
     `${hints} ${plural(hints, "hint")}`,
     ...(gaveUp ? ["solution opened"] : []),
   ];

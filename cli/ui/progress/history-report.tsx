@@ -57,7 +57,7 @@ export function HistoryReport({ katas }: { readonly katas: readonly KataHistory[
       </RecordTable>
       {rows.some(({ best }) => best.endsWith(OLDER_SPEC_MARK)) && (
         <p className="soft">
-          {OLDER_SPEC_MARK} The checks have changed since. Grade again:{" "}
+          {OLDER_SPEC_MARK} The properties have changed since. Grade again:{" "}
           <code>kata grade --outdated</code>
         </p>
       )}

@@ -86,7 +86,7 @@ function Attempt({ kata, number, attempt, maxGrades }: AttemptProps): ReactNode 
               <td>{grade.points}</td>
               <td>{ratioText(grade.ratio)}</td>
               <td>
-                {noteOf(grade)} {grade.isByOlderSpec && "older spec"}
+                {noteOf(grade)} {grade.isByOlderSpec && "older version"}
               </td>
             </tr>
           ))}

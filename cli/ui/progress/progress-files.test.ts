@@ -60,7 +60,7 @@ test("years of practice at a hundred katas make a page that still opens", () => 
 test("a single kata is shown in full", () => {
   const html = historyHtml([practiced("lru-cache", 6, 20)]);
   expect(html.match(/<h3>/g)).toHaveLength(6);
-  expect(html.match(/older spec<\/td>/g)).toHaveLength(60);
+  expect(html.match(/older version<\/td>/g)).toHaveLength(60);
   expect(html).not.toContain("To see another kata");
 });
 

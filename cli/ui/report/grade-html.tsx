@@ -84,7 +84,7 @@ function Circumstances(report: GradeReport & { cwd: string }): ReactNode {
             <code>{pathFrom(cwd, subject.file)}</code>, hash {subject.hash}
           </Fact>
           <Fact name="Seed">{freshSeed === undefined ? seed : `${seed}, then ${freshSeed}`}</Fact>
-          <Fact name="Spec">{specHash}: scores from the same spec are comparable</Fact>
+          <Fact name="Kata version">{specHash}: scores of the same version are comparable</Fact>
           {Object.entries(environment).map(([name, value]) => (
             <Fact key={name} name={name}>
               {value}

@@ -34,7 +34,7 @@ export function GradeSummary({ report }: { readonly report: GradeReport }): Reac
       <BrokenRule report={report} />
       {atStake === score.of && (
         <p className="soft">
-          Correctness: {formatPoints(score.properties)} of {PROPERTY_POINTS}.{" "}
+          Properties: {formatPoints(score.properties)} of {PROPERTY_POINTS}.{" "}
           {isSystem ? "Bonus for passing everything" : "Speed and memory"}:{" "}
           {formatPoints(score.budgets)} of {BUDGET_POINTS}.
         </p>

@@ -1,30 +1,27 @@
 import type { ReactNode } from "react";
-import type { BudgetResult, PropertyResult } from "../../../graders/model/index.ts";
+import { type Outcome, outcomeText } from "../grade/outcome-words.ts";
 
 interface Props {
-  readonly outcome: (PropertyResult | BudgetResult)["outcome"];
+  readonly outcome: Outcome;
   readonly polish?: boolean;
 }
 
-const LOOKS: Readonly<Record<Props["outcome"], readonly [text: string, tone?: string]>> = {
-  held: ["passed", "good"],
-  within: ["within the limit", "good"],
-  violated: ["failed", "bad"],
-  errored: ["threw an error", "bad"],
-  "timed-out": ["did not finish", "bad"],
-  "too-slow": ["too slow", "bad"],
-  over: ["over the limit", "bad"],
-  inconclusive: ["no verdict", "warn"],
-  "not-run": ["not run"],
-  "not-measured": ["not measured here"],
+const TONES: Readonly<Partial<Record<Outcome, string>>> = {
+  held: "good",
+  within: "good",
+  violated: "bad",
+  errored: "bad",
+  "timed-out": "bad",
+  "too-slow": "bad",
+  over: "bad",
+  inconclusive: "warn",
 };
 
 export function OutcomePill({ outcome, polish = false }: Props): ReactNode {
-  const look = LOOKS[outcome];
-  const [text, tone] = polish && look[1] === "bad" ? ["to polish", "warn"] : look;
+  const tone = TONES[outcome];
   return (
-    <span className="pill" data-tone={tone}>
-      {text}
+    <span className="pill" data-tone={polish && tone === "bad" ? "warn" : tone}>
+      {outcomeText({ outcome, polish })}
     </span>
   );
 }

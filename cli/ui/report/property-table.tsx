@@ -16,6 +16,7 @@ export function PropertyTable({
   return (
     <section>
       <h2>All properties checked</h2>
+      <p className="soft">A property tests a rule of the task on many inputs.</p>
       <RecordTable
         label="All properties"
         columns={["Property", "Result", "Points", "Inputs tried", "Time"]}

@@ -48,7 +48,7 @@ export function standingSentences(runs: ScalingRuns, run: "latest" | "best"): st
   return [
     `${passes}, and is not yet correct: ${points} of 100 points.`,
     ...stop,
-    `It fails ${broken.length} of the ${keeps.length} checks of the rules: ${broken.join(", ")}.`,
+    `It fails ${broken.length} of the ${keeps.length} properties: ${broken.join(", ")}.`,
     ...(ifCorrect === 0
       ? []
       : [`Once it is correct, the same load tests earn ${ifCorrect} points.`]),

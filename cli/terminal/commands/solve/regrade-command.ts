@@ -37,7 +37,7 @@ export async function run(
     ctx.stdout.write(
       isAll
         ? "There is no attempt here. Find a kata to start: kata status\n"
-        : "No attempt here was graded by an older spec. To regrade anyway: kata grade --all\n",
+        : "No attempt here was graded by an older version of its kata. To regrade anyway: kata grade --all\n",
     );
     return EXIT.ok;
   }

@@ -28,7 +28,7 @@ export function regradeLine(
       : isSame
         ? "as before"
         : `before ${wordFor(before)}, ${before.points} points`;
-  const spec = isByNewerSpec ? ", a newer spec" : "";
+  const spec = isByNewerSpec ? ", a newer version" : "";
   const backup = isBackup(file) ? `, from ${pathFrom(cwd, file)}` : "";
   const lines = [
     wrap(`${kata}: ${now} (${previous}${spec})${backup}`, columns, `${mark} `, "  "),

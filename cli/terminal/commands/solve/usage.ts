@@ -131,7 +131,7 @@ export const GRADE = {
     },
     {
       flags: "--outdated",
-      help: "regrade the attempts whose spec changed in an upgrade",
+      help: "regrade the attempts whose kata changed in an upgrade",
       conflicts: ONE_ATTEMPT,
     },
     { flags: "--all", help: "print every failure in full; without a slug, regrade every attempt" },
@@ -222,7 +222,7 @@ export const SERVE = {
 export const REGRADE = {
   name: "regrade",
   positional: "[slugs...]",
-  summary: "regrade attempts whose spec changed in an upgrade",
+  summary: "regrade attempts whose kata changed in an upgrade",
   options: [{ flags: "--all", help: "regrade every attempt" }, JSON_OPTION],
   examples: [],
 } as const satisfies Usage;

@@ -45,6 +45,6 @@ export function checkReplayed({ replay }: SpecPlan, run: SpecRun): void {
   const [record] = attemptRuns(run).flatMap(({ records }) => records);
   if (replay === undefined || record?.outcome !== "held" || record.runs > 0) return;
   throw new KataError("bad-token", {
-    why: "the current spec does not have the input that it points to",
+    why: "the kata no longer has the input that it points to",
   });
 }

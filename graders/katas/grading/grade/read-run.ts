@@ -49,7 +49,7 @@ export function withReplayNote(judgment: Judgment, run: SpecRun): Judgment {
     return { ...judgment, detail: `${judgment.detail ?? ""} ${note}`.trim() };
   }
   if (sharedState === undefined || judgment.verdict !== "passed") return judgment;
-  return { ...judgment, detail: `It may still fail after other tests. ${sharedState}` };
+  return { ...judgment, detail: `It may still fail after other inputs. ${sharedState}` };
 }
 
 /** The first built-in that the attempt changed. The harness relies on the same built-ins. */

@@ -82,7 +82,7 @@ function legend(katas: readonly KataHistory[], columns: number): string {
   const grades = katas.flatMap(({ attempts }) => attempts.flatMap(({ grades: all }) => all));
   if (!grades.some(({ isByOlderSpec }) => isByOlderSpec)) return "";
   return wrap(
-    `${OLDER_SPEC_MARK} graded against an older spec. Grade again: kata grade --outdated`,
+    `${OLDER_SPEC_MARK} graded by an older version of the kata. Grade again: kata grade --outdated`,
     columns,
   );
 }

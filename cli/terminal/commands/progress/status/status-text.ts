@@ -36,7 +36,7 @@ export function statusText(
     lines.push(wrap(`Due again: ${due.join(", ")} (kata practice drill)`, ctx.columns, "", "  "));
   }
   if (outdated.length > 0) {
-    const line = `The checks have changed since you graded: ${outdated.join(", ")} (kata grade --outdated)`;
+    const line = `The properties have changed since you graded: ${outdated.join(", ")} (kata grade --outdated)`;
     lines.push(wrap(line, ctx.columns, "", "  "));
   }
   // A plan has its own rounds.

@@ -9,6 +9,6 @@ test("figures that noise took just below zero have no minus sign", () => {
   ] as const;
   const found = { designs: [], grade: undefined, budgets, isGradedFile: true };
   const text = designsText(found, "lru-cache", { cwd: ".", columns: 80, color: false });
-  expect(text).toMatch(/slope 0\.00 +0\.00 /);
+  expect(text).toMatch(/slows down 1\.0x +1\.0x /);
   expect(text).toMatch(/ 0\.0 bytes +0\.0 /);
 });

@@ -1,12 +1,9 @@
 import { pathFrom } from "../../../../../graders/files/index.ts";
-import {
-  type BudgetResult,
-  decimals,
-  withoutControls,
-} from "../../../../../graders/model/index.ts";
+import { type BudgetResult, withoutControls } from "../../../../../graders/model/index.ts";
 import type { Designs } from "../../../../../graders/study/index.ts";
 import type { CliContext } from "../../../../context.ts";
 import { costText } from "../../../../ui/act/act-facts.ts";
+import { growthFactor } from "../../../../ui/grade/budget-text.ts";
 import { bytesText } from "../../../../ui/grade/bytes-text.ts";
 import { ratioText } from "../../../../ui/grade/ratio-text.ts";
 import { formatTable } from "../../../../ui/text/format-table.ts";
@@ -49,7 +46,7 @@ export function designsText(found: Designs, slug: string, ctx: Screen): string {
     "Lines exclude blanks and comments.",
     hasCosts
       ? "Costs are per million requests, as a mean of the load tests."
-      : "Time is the mean ratio to the reference.",
+      : "Time is the mean ratio to the reference, which is our main solution.",
     ...(hasAlternatives && !hasCosts
       ? ["Alternatives are not measured here; each meets all budgets."]
       : []),
@@ -88,9 +85,11 @@ function cellsOf(budget: BudgetResult): [string, string, string] | undefined {
   const { kind, limit, ratio, slope, count, bytes } = budget;
   if (kind === "time" && ratio !== undefined) return [ratioText(ratio), "1.00x", `${limit}x`];
   if (kind === "growth" && slope !== undefined) {
-    const { referenceSlope } = budget;
-    const reference = referenceSlope === undefined ? "not timed" : decimals(referenceSlope, 2);
-    return [`slope ${decimals(slope, 2)}`, reference, `+${limit}`];
+    const { referenceSlope, points } = budget;
+    const reference =
+      referenceSlope === undefined ? "not timed" : growthFactor(referenceSlope, points);
+    const yours = `slows down ${growthFactor(slope, points)}`;
+    return [yours, reference, `${growthFactor(limit, points)} ours`];
   }
   if (kind === "count" && count !== undefined) {
     const reference = (budget.referenceCount ?? 0).toLocaleString("en");
