@@ -1,25 +1,18 @@
 /** Worked cases of `deploy-order`, for inputs that are too large or too rare to draw. */
-import { equal, type WorkedCases } from "kata/harness";
+import { equal, onShortStack, type WorkedCases } from "kata/harness";
 import type * as Stub from "../../../katas/architecture/deploy-order/stub.ts";
+import { diamond } from "./graphs.ts";
 
 export function wideCases({
   affected,
   deployWaves,
 }: Pick<typeof Stub, "affected" | "deployWaves">): WorkedCases {
   return {
-    "web depends on 1,100 services, which all depend on db": () => {
-      const ids = Array.from({ length: 1_100 }, (_, i) => `s${i}`);
-      const services = [
-        { id: "web", dependsOn: ids },
-        ...ids.map((id) => ({ id, dependsOn: ["db"] })),
-        { id: "db", dependsOn: [] },
-      ];
-      equal(
-        deployWaves(structuredClone(services)).map((wave) => wave.length),
-        [1, 1_100, 1],
-        "the sizes of the waves",
-      );
-      equal(affected(services, ["db"]).length, 1_102, "the number affected by db");
-    },
+    "web depends on 38,000 services, which all depend on db, and most of the stack is in use": () =>
+      onShortStack(() => {
+        const sizes = deployWaves(diamond(38_000)).map((wave) => wave.length);
+        equal(sizes, [1, 38_000, 1], "the sizes of the waves");
+        equal(affected(diamond(38_000), ["db"]).length, 38_002, "the number affected by db");
+      }),
   };
 }

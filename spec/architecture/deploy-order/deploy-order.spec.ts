@@ -11,7 +11,7 @@ const LOOKALIKES = ["a", "a-a", "a-a-a", "A", "1", "11", "111"];
 defineSpec<typeof Stub>("deploy-order", ({ affected, CycleError, deployWaves }, check) => {
   function outcomeOf(services: Stub.Service[]): { waves?: string[][]; cycle?: string[] } {
     try {
-      return { waves: deployWaves(structuredClone(services)).map((wave) => wave.toSorted()) };
+      return { waves: deployWaves(services).map((wave) => wave.toSorted()) };
     } catch (error) {
       if (error instanceof CycleError) return { cycle: error.cycle };
       throw error;
@@ -20,7 +20,7 @@ defineSpec<typeof Stub>("deploy-order", ({ affected, CycleError, deployWaves }, 
 
   function judge(services: Stub.Service[]): void {
     const waves = naiveWaves(services);
-    const outcome = outcomeOf(services);
+    const outcome = outcomeOf(structuredClone(services));
     if (waves.flat().length === services.length) return equal(outcome, { waves }, "deployWaves");
     const { cycle = [] } = outcome;
     const isClosed = cycle.every((id, i) =>
@@ -86,7 +86,7 @@ defineSpec<typeof Stub>("deploy-order", ({ affected, CycleError, deployWaves }, 
   check.vector(
     "long-chain",
     {
-      claim: "a long chain does not overflow the stack",
+      claim: "neither a long chain nor a wide graph overflows the stack",
       rule: 4,
       points: 10,
       cases: wideCases({ affected, deployWaves }),

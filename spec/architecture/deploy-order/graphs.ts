@@ -24,6 +24,13 @@ export function chain(length: number): Service[] {
   }));
 }
 
+/** `web` depends on `width` services, which all depend on `db`. */
+export function diamond(width: number): Service[] {
+  const middle = Array.from({ length: width }, (_, i) => ({ id: `s${i}`, dependsOn: ["db"] }));
+  const web = { id: "web", dependsOn: middle.map(({ id }) => id) };
+  return [web, ...middle, { id: "db", dependsOn: [] }];
+}
+
 /** Leaves out the services that are stuck. */
 export function naiveWaves(services: Service[], done: string[] = []): string[][] {
   const wave = services
