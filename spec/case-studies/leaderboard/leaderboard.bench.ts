@@ -48,7 +48,7 @@ export const bench = defineBench<Subject>("leaderboard", {
     {
       id: "ties-grow",
       rule: 8,
-      what: "leaving a tie, coming back, a rank and two lists, by size of the tie",
+      what: "leaving a tie and coming back twice, a rank and two lists, by size of the tie",
       // In a smaller tie, walking through it costs less than the rest of the work.
       sizes: [2_000, 14_000, MAX_TIE],
       maxExcess: 0.4,
@@ -114,6 +114,9 @@ function tied({ Leaderboard }: Subject, size: number): () => void {
   return () => {
     for (let i = 0; i < 20; i += 1) {
       const id = anyone();
+      board.remove(id);
+      board.set(id, 0);
+      // The player is now last in the tie, where a search from the front takes longest.
       board.add(id, 1);
       board.add(id, -1);
       board.rank(anyone());
