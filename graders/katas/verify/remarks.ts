@@ -51,7 +51,7 @@ export function separateRemarks(
     // A newer generator may word a statement differently.
     (check === "python-text" && kata.pack !== undefined) ||
     // Another author's kata may have passed before margins were checked.
-    (check === "growth-margins" && !isBuiltIn(kata)) ||
+    ((check === "growth-margins" || check === "time-margins") && !isBuiltIn(kata)) ||
     (check === "stock-mistakes" && STOCK_MISTAKES.some((it) => it.id === about && isExcused(it)));
   return { findings: found.filter((it) => !isRemark(it)), remarks: found.filter(isRemark) };
 }

@@ -1,9 +1,10 @@
 import { existsSync } from "node:fs";
+import { isBuiltIn } from "../catalog/paths.ts";
 import { namedBudgets } from "../mistakes/read-mistakes.ts";
 import type { BudgetResult } from "../../model/grade-report.ts";
 import { judgeBudgets, judgeOnce } from "../grading/grade/judge-budgets.ts";
-import { isClearlyOver } from "../grading/judge/confirm-growth.ts";
 import type { MeasureOptions } from "../grading/run/measure-budgets.ts";
+import { isBarelyOver } from "./checks/budget-margins.ts";
 import { correctSubjects, type Evidence, type KataWithWrongs, type Trial } from "./evidence.ts";
 import { timingOf } from "./noise.ts";
 
@@ -85,8 +86,10 @@ async function measureExcess(
     return judgeOnce(kata, file, { ...chosen, signal });
   };
   const tries = await job(() => judge(options));
-  let open = tries.filter((it) =>
-    it.kind === "growth" ? !isClearlyOver(it) : it.outcome !== "over",
+  // Where a thin margin of time is no finding, a repeat could only turn it into one.
+  const needsTimeMargin = isBuiltIn(kata) && options.planted !== true;
+  let open = tries.filter(
+    (it) => it.outcome !== "over" || (isBarelyOver(it) && (it.kind !== "time" || needsTimeMargin)),
   );
   for (let count = 1; count < MAX_TIMINGS && open.length > 0; count += 1) {
     const only = open.map(({ id }) => id);

@@ -13,6 +13,7 @@ import { baseVersion } from "./base-version.ts";
 import { actMargins } from "./checks/act-margins.ts";
 import { benchLoads } from "./checks/bench-loads.ts";
 import { budgetFits } from "./checks/budget-fits.ts";
+import { growthMargins, timeMargins } from "./checks/budget-margins.ts";
 import { budgetSensitivity } from "./checks/budget-sensitivity.ts";
 import { builtIns } from "./checks/built-ins.ts";
 import { claims } from "./checks/claims.ts";
@@ -24,7 +25,6 @@ import { enoughSubjects } from "./checks/enough-subjects.ts";
 import { examples } from "./checks/examples.ts";
 import { files } from "./checks/files.ts";
 import { forbiddenApis } from "./checks/forbidden-apis.ts";
-import { growthMargins } from "./checks/growth-margins.ts";
 import { idsImmutable } from "./checks/ids-immutable.ts";
 import { levels } from "./checks/levels.ts";
 import { narrowPools } from "./checks/narrow-pools.ts";
@@ -105,6 +105,7 @@ const EVIDENCE_CHECKS: readonly EvidenceCheck[] = [
   budgetFits,
   budgetSensitivity,
   growthMargins,
+  timeMargins,
   deterministic,
   specIsQuick,
   specDuration,

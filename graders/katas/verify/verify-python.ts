@@ -6,9 +6,9 @@ import { hasPythonPort, pythonPaths, readPythonInterface } from "../catalog/pyth
 import { namedProperties, readPythonMistakes } from "../mistakes/read-mistakes.ts";
 import { withWrongAnswers } from "../mistakes/with-wrong-answers.ts";
 import { budgetFits } from "./checks/budget-fits.ts";
+import { growthMargins, timeMargins } from "./checks/budget-margins.ts";
 import { correctPass } from "./checks/correct-pass.ts";
 import { examples } from "./checks/examples.ts";
-import { growthMargins } from "./checks/growth-margins.ts";
 import { pythonFiles } from "./checks/python-files.ts";
 import { stubFails } from "./checks/stub-fails.ts";
 import { wrongsKilled } from "./checks/wrongs-killed.ts";
@@ -23,6 +23,8 @@ import { budgetKills, killsOf } from "./matrix.ts";
 import { measureRight, measureWrongs } from "./run-budgets.ts";
 import { runCommonSeed, runSpotChecks } from "./run-specs.ts";
 import { holdsAll } from "./run-subjects.ts";
+
+const CHECKS = [correctPass, stubFails, wrongsKilled, budgetFits, growthMargins, timeMargins];
 
 /**
  * Verifies a kata's Python port. TypeScript's proof shows that the spec is sound, so this one
@@ -48,9 +50,7 @@ export async function verifyPython(trial: Trial): Promise<RunResult> {
       wrongs,
     };
     const evidence = await gatherEvidence(trial, subjects);
-    const ran = [correctPass, stubFails, wrongsKilled, budgetFits, growthMargins].flatMap((check) =>
-      check.find(evidence),
-    );
+    const ran = CHECKS.flatMap((check) => check.find(evidence));
     const inExamples = existsSync(paths.examples)
       ? await examples.find(trial, paths.examples, subjects)
       : [];
