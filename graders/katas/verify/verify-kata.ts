@@ -13,7 +13,7 @@ import { baseVersion } from "./base-version.ts";
 import { actMargins } from "./checks/act-margins.ts";
 import { benchLoads } from "./checks/bench-loads.ts";
 import { budgetFits } from "./checks/budget-fits.ts";
-import { growthMargins, timeMargins } from "./checks/budget-margins.ts";
+import { budgetMargins } from "./checks/budget-margins.ts";
 import { budgetSensitivity } from "./checks/budget-sensitivity.ts";
 import { builtIns } from "./checks/built-ins.ts";
 import { claims } from "./checks/claims.ts";
@@ -104,8 +104,7 @@ const EVIDENCE_CHECKS: readonly EvidenceCheck[] = [
   unusedProperties,
   budgetFits,
   budgetSensitivity,
-  growthMargins,
-  timeMargins,
+  ...budgetMargins,
   deterministic,
   specIsQuick,
   specDuration,

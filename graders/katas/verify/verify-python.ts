@@ -6,7 +6,7 @@ import { hasPythonPort, pythonPaths, readPythonInterface } from "../catalog/pyth
 import { namedProperties, readPythonMistakes } from "../mistakes/read-mistakes.ts";
 import { withWrongAnswers } from "../mistakes/with-wrong-answers.ts";
 import { budgetFits } from "./checks/budget-fits.ts";
-import { growthMargins, timeMargins } from "./checks/budget-margins.ts";
+import { budgetMargins } from "./checks/budget-margins.ts";
 import { correctPass } from "./checks/correct-pass.ts";
 import { examples } from "./checks/examples.ts";
 import { pythonFiles } from "./checks/python-files.ts";
@@ -24,7 +24,7 @@ import { measureRight, measureWrongs } from "./run-budgets.ts";
 import { runCommonSeed, runSpotChecks } from "./run-specs.ts";
 import { holdsAll } from "./run-subjects.ts";
 
-const CHECKS = [correctPass, stubFails, wrongsKilled, budgetFits, growthMargins, timeMargins];
+const CHECKS = [correctPass, stubFails, wrongsKilled, budgetFits, ...budgetMargins];
 
 /**
  * Verifies a kata's Python port. TypeScript's proof shows that the spec is sound, so this one

@@ -5,7 +5,7 @@ import { TOYS } from "../../../fixtures/toys.ts";
 import { judgeRatio } from "../../grading/judge/judge-ratio.ts";
 import type { Evidence } from "../evidence.ts";
 import { separateRemarks } from "../remarks.ts";
-import { growthMargins, timeMargins } from "./budget-margins.ts";
+import { budgetMargins } from "./budget-margins.ts";
 
 function judgedTime(ratio: number) {
   const budget = { id: "takes", kind: "time", rule: 1, what: "a", maxRatio: 10 } as const;
@@ -22,6 +22,10 @@ function evidenceOf(factors: readonly number[], judge = judgedGrowth, root = PAC
   } as unknown as Evidence;
 }
 
+function findingsIn(evidence: Evidence) {
+  return budgetMargins.flatMap((check) => check.find(evidence));
+}
+
 test.each([
   [[16], []],
   [[12, 16], []],
@@ -29,7 +33,7 @@ test.each([
   [[9, 30], ["w passes grows in 1 of 2 measurements"]],
   [[9, 9, 9, 9], []],
 ])("with a limit of 10x, a mistake that is measured at %j gets %j", (factors, messages) => {
-  expect(growthMargins.find(evidenceOf(factors)).map(({ message }) => message)).toEqual(messages);
+  expect(findingsIn(evidenceOf(factors)).map(({ message }) => message)).toEqual(messages);
 });
 
 test.each([
@@ -39,21 +43,17 @@ test.each([
   [[9, 30], ["w passes takes in 1 of 2 measurements"]],
   [[9, 9, 9, 9], []],
 ])("with a limit of 10x the reference's time, a mistake at %j gets %j", (ratios, messages) => {
-  const evidence = evidenceOf(ratios, judgedTime);
-  expect(timeMargins.find(evidence).map(({ message }) => message)).toEqual(messages);
-  expect(growthMargins.find(evidence)).toEqual([]);
+  const found = findingsIn(evidenceOf(ratios, judgedTime));
+  expect(found).toMatchObject(messages.map((message) => ({ check: "time-margins", message })));
 });
 
 test.each([
   ["a built-in kata", PACKAGE_ROOT, 1, 0],
   ["another author's kata", TOYS, 0, 1],
 ])("a thin margin in %s", (_, root, findings, remarks) => {
-  for (const [check, judge] of [
-    [growthMargins, judgedGrowth],
-    [timeMargins, judgedTime],
-  ] as const) {
+  for (const judge of [judgedGrowth, judgedTime]) {
     const evidence = evidenceOf([12, 12], judge, root);
-    const sorted = separateRemarks(evidence.kata, check.find(evidence), []);
+    const sorted = separateRemarks(evidence.kata, findingsIn(evidence), []);
     expect([sorted.findings.length, sorted.remarks.length]).toEqual([findings, remarks]);
   }
 });

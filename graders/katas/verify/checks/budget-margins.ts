@@ -4,17 +4,17 @@ import { CLEAR_MARGIN } from "../../grading/judge/confirm-growth.ts";
 import { shareOfGrowthLimit } from "../../grading/judge/judge-growth.ts";
 import type { EvidenceCheck } from "../evidence.ts";
 
-/** A wrong answer is clearly over each growth budget that it names, so that every grade fails it. */
-export const growthMargins: EvidenceCheck = marginsOf(
-  "growth",
-  "Use larger sizes, or time less of the other work, until it grows twice as much as the limit allows.",
-);
-
-/** The same for each time budget. */
-export const timeMargins: EvidenceCheck = marginsOf(
-  "time",
-  "Use more data, or time less of the other work, until it takes twice as long as the limit allows.",
-);
+/** A wrong answer is clearly over each timed budget that it names, so that every grade fails it. */
+export const budgetMargins: readonly EvidenceCheck[] = [
+  marginsOf(
+    "growth",
+    "Use larger sizes, or time less of the other work, until it grows twice as much as the limit allows.",
+  ),
+  marginsOf(
+    "time",
+    "Use more data, or time less of the other work, until it takes twice as long as the limit allows.",
+  ),
+];
 
 /** Whether a timing is over its limit by so little that another machine may find it within. */
 export function isBarelyOver(result: BudgetResult): boolean {
