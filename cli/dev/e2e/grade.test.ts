@@ -54,7 +54,7 @@ describe("a grade", () => {
     expect(again.code).toBe(1);
     expect(again.report.properties[0]?.failure).toEqual(failure);
     expect(outcomes(again.report)).toEqual([
-      "counts failed",
+      "counts violated",
       "words-are-apart not-run",
       "no-empty-word not-run",
     ]);
@@ -90,7 +90,7 @@ describe("a grade", () => {
     expect(graded.options.runs).toBe(300);
     expect(graded.freshSeed).toBeTypeOf("number");
     expect(graded).toMatchObject({ verdict: "failed", reason: "rejected" });
-    expect(outcomes(graded)[0]).toBe("counts failed");
+    expect(outcomes(graded)[0]).toBe("counts violated");
     expect(graded.detail).toContain("Only a second run with a fresh seed found this.");
     const { report: oneLook } = await folder.report(["--seed", "5"]);
     expect(oneLook).not.toHaveProperty("freshSeed");
