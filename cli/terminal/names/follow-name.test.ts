@@ -7,7 +7,7 @@ import { resolvePacks } from "../../../graders/records/packs/resolve-packs.ts";
 import { startMock } from "../../../graders/rounds/lifecycle/start-mock.ts";
 import { createContext } from "../../context.ts";
 import { runCommandLine } from "../../run-command-line.ts";
-import { followName, followNames } from "./follow-name.ts";
+import { followName, followNames, followNoName } from "./follow-name.ts";
 import { lastWorksheet } from "./last-worksheet.ts";
 
 const home = makeScratchFolder("names");
@@ -61,21 +61,55 @@ function workspace(files = [] as string[], packs = [] as string[]) {
   };
 }
 
-test("with only the worksheet begun, commands work on the worksheet, and mention the kata", async () => {
+test("the commands of 0.6.0 mean the kata, even if only a passing worksheet has its name", async () => {
   const { kata } = workspace();
-  await kata(`worksheet ${NAME}`);
-  const hint = await kata(`hint ${NAME}`);
-  expect(hint.stdout).toContain(`Help with the worksheet ${NAME}`);
-  expect(hint.stderr).toContain(`kata start ${NAME}`);
-  expect((await kata("hint")).stdout).toBe(hint.stdout);
+  await kata(`worksheet ${NAME} --for answers --out ${SHEET}`);
   const grade = await kata(`grade ${NAME} --json`);
+  expect([grade.code, JSON.parse(grade.stdout).error.code]).toEqual([3, "attempt-missing"]);
+  expect(grade.stderr).toContain(`kata grade designs/${NAME}`);
+  const unnamed = await kata("grade --json");
+  expect([unnamed.code, JSON.parse(unnamed.stdout).error.code]).toEqual([2, "no-slug"]);
+  expect(unnamed.stderr).toContain(`kata grade designs/${NAME}`);
+  for (const [command, text] of [
+    ["show", "Contract"],
+    ["hint", "Hint 1 of 3"],
+  ])
+    expect(await kata(`${command} ${NAME}`)).toMatchObject({
+      stdout: expect.stringContaining(text),
+      stderr: expect.stringContaining(`kata ${command} designs/${NAME}`),
+    });
+  const history = JSON.parse((await kata(`history ${NAME} --json`)).stdout);
+  expect(history.katas).toMatchObject([{ kata: NAME }]);
+});
+
+test("designs/<name> means the worksheet, as does no name outside a script's grade", async () => {
+  const { ctx, kata } = workspace();
+  await kata(`worksheet ${NAME}`);
+  const hint = await kata(`hint designs/${NAME}`);
+  expect(hint.stdout).toContain(`Help with the worksheet ${NAME}`);
+  expect((await kata("hint")).stdout).toBe(hint.stdout);
+  const grade = await kata(`grade designs/${NAME} --json`);
   expect(JSON.parse(grade.stdout)).toMatchObject({ system: NAME, reached: false });
   expect(grade).toMatchObject({ code: 1, stderr: "" });
-  expect((await kata(`show ${NAME}`)).stdout).toContain("kata-worksheet:");
-  expect((await kata(`show katas/${NAME}`)).stdout).toContain("Contract");
-  expect((await kata(`history ${NAME}`)).stdout).toContain("No mock interview");
+  expect((await kata(`show designs/${NAME}`)).stdout).toContain("kata-worksheet:");
+  expect((await kata(`history designs/${NAME}`)).stdout).toContain("No mock interview");
   expect((await kata(`review ${NAME}`)).stderr).toContain(`kata worksheet ${NAME} --for answers`);
+  const atTerminal = await followNoName({
+    command: "grade",
+    ctx: { ...ctx, isTty: true },
+    args: {},
+  });
+  expect(atTerminal.instead).toEqual(["worksheet", "grade", NAME]);
 });
+
+test.each(["grade twitter --json", "grade --json"])(
+  "%s grades a worksheet whose name no kata has",
+  async (line) => {
+    const { kata } = workspace();
+    await kata("worksheet twitter");
+    expect(JSON.parse((await kata(line)).stdout)).toMatchObject({ system: "twitter" });
+  },
+);
 
 test("during a mock interview, a command without a name is not about a worksheet", async () => {
   const { ctx } = workspace([SHEET]);
@@ -94,6 +128,7 @@ test("start writes the worksheet of a name that has no kata, and mentions one th
 test.each([
   ["nothing is begun", [], {}],
   ["the kata is begun", [CODE], {}],
+  ["the worksheet is begun", [SHEET], {}],
   ["both are begun", [CODE, SHEET], {}],
   ["a file is named", [SHEET], { file: "mine.ts" }],
   ["an option is only for code", [SHEET], { budget: false }],
@@ -101,12 +136,12 @@ test.each([
   const { follow, printed } = workspace(files);
   const call = await follow("grade", NAME, args);
   expect([call.args["slug"], call.instead]).toEqual([NAME, undefined]);
-  expect(printed.stderr.includes(`kata worksheet grade ${NAME}`)).toBe(files.includes(SHEET));
+  expect(printed.stderr.includes(`kata grade designs/${NAME}`)).toBe(files.includes(SHEET));
 });
 
-test("open and mock find a design", async () => {
+test("open and mock take a design only if no kata has its name", async () => {
   const { follow } = workspace([SHEET]);
-  expect((await follow("open", NAME, {}, "name")).args).toEqual({ name: `designs/${NAME}` });
+  expect((await follow("open", NAME, {}, "name")).args).toEqual({ name: NAME });
   expect((await follow("mock", "twitter", {}, "task")).args).toMatchObject({ format: "design" });
   // A group agrees on a task, whatever each member has begun.
   expect((await follow("mock", NAME, {}, "task")).args).toEqual({ task: NAME });
@@ -138,7 +173,7 @@ test("a pack's kata needs no namespace", async () => {
   expect((await kata(`--pack ../acme show ${short}`)).stdout).toContain("High-water mark");
 });
 
-test("of several katas with a name, the begun one is meant, then ours, or else the user is asked", async () => {
+test("of several katas with a name, ours is meant, then the begun one, or else the user is asked", async () => {
   const fresh = workspace([], ["acme", "gym"]);
   await expect(fresh.follow("start", "high-water-mark")).rejects.toThrow(
     "acme/high-water-mark or gym/high-water-mark",
@@ -146,6 +181,11 @@ test("of several katas with a name, the begun one is meant, then ours, or else t
   expect((await fresh.follow("grade", "lru-cache")).args).toEqual({ slug: "lru-cache" });
   // That is also a lesson.
   expect((await fresh.follow("show", "caching")).args).toEqual({ slug: "caching" });
-  const begun = workspace(["attempts/gym/lru-cache/lru-cache.ts"], ["gym"]);
-  expect((await begun.follow("hint", "lru-cache")).args).toEqual({ slug: "gym/lru-cache" });
+  const attempts = ["lru-cache", "high-water-mark"].map((it) => `attempts/gym/${it}/${it}.ts`);
+  const begun = workspace(attempts, ["acme", "gym"]);
+  expect((await begun.follow("grade", "lru-cache")).args).toEqual({ slug: "lru-cache" });
+  expect(begun.printed.stderr).toContain("There is also gym/lru-cache");
+  expect((await begun.follow("grade", "high-water-mark")).args).toEqual({
+    slug: "gym/high-water-mark",
+  });
 });

@@ -10,7 +10,7 @@ import { findMeanings, hasSheet, type Meaning, type Meanings } from "./find-mean
 import { lastWorksheet } from "./last-worksheet.ts";
 import { kataNote, onlyKata, onlyWorksheet, worksheetNote } from "./other-kind.ts";
 
-/** The commands that continue the user's work, and so prefer whatever has been begun. */
+/** The commands that continue the user's work. If several packs have a name, they take the kata that is begun. */
 const CONTINUES = new Set(
   "grade hint show open review solution watch test debug serve history".split(" "),
 );
@@ -31,7 +31,8 @@ const ON_BY_DEFAULT = new Set(["budget", "pins", "step"]);
 
 /**
  * Rewrites a call whose argument `key` names a kata or a design. A pack's kata gets its full slug, and
- * a design gets the command for worksheets. If the name has both, stderr mentions the other.
+ * a design gets the command for worksheets. A name that has both always means the kata, because a
+ * script that checks the code must not pass on a worksheet. stderr then mentions the design.
  * @throws KataError `unknown-kata` or `unknown-system` for the wrong kind, `missing-argument` if
  * several packs have the name
  */
@@ -46,24 +47,23 @@ export async function followName(call: Call, key: string, word: string): Promise
   const isBuiltIn = katas[0]?.slug === word;
   if (!isBuiltIn && (await isOtherPage(call, word))) return call;
 
-  const fitsDesign = command === "open" || command === "mock" || hasOnlySharedOptions(call);
-  const prefersBegun = CONTINUES.has(command) && fitsDesign;
-  const isOnlyBegun = design?.isBegun === true && !katas.some(({ isBegun }) => isBegun);
-  if (design !== undefined && (katas.length === 0 || (prefersBegun && isOnlyBegun))) {
+  if (design !== undefined && katas.length === 0) {
+    const fitsDesign = command === "mock" || hasOnlySharedOptions(call);
     const followed = fitsDesign ? onWorksheet(call, design.slug) : undefined;
-    if (followed !== undefined) {
-      if (katas[0] !== undefined) mention(call, kataNote(command, katas[0]));
-      return followed;
-    }
-    if (katas.length === 0) throw await onlyWorksheet(ctx, command, design);
+    if (followed === undefined) throw await onlyWorksheet(ctx, command, design);
+    return followed;
   }
 
-  const kata = chooseKata(command, word, katas, prefersBegun);
+  const kata = chooseKata(command, word, katas, CONTINUES.has(command) && !isBuiltIn);
   const twin = katas.find((other) => other !== kata && (other.isBegun || command === "start"));
   if (twin !== undefined) mention(call, `Using ${kata.slug}. There is also ${twin.slug}.`);
   // `kata open` mentions the other pages of a name by itself.
-  if (design !== undefined && command !== "open" && (design.isBegun || command === "start"))
-    mention(call, worksheetNote(command, design));
+  if (design !== undefined && command !== "open" && (design.isBegun || command === "start")) {
+    // A grade without an attempt ends in an error, which the note explains, also under `--json`.
+    if (command === "grade" && !kata.isBegun)
+      ctx.stderr.write(`${worksheetNote(command, design)}\n`);
+    else mention(call, worksheetNote(command, design));
+  }
   const name = command === "open" && word === `katas/${kata.slug}` ? word : kata.slug;
   return { ...call, args: { ...args, [key]: name } };
 }
@@ -72,6 +72,12 @@ export async function followName(call: Call, key: string, word: string): Promise
 export async function followNoName(call: Call): Promise<Call> {
   const slug = hasOnlySharedOptions(call) ? await lastWorksheet(call.ctx) : undefined;
   if (slug === undefined) return call;
+  // A script's grade may be meant for the kata of this name.
+  const isScript = !call.ctx.isTty || call.args["json"] === true;
+  if (call.command === "grade" && isScript && findMeanings(call.ctx, slug).katas.length > 0) {
+    call.ctx.stderr.write(`To grade your worksheet, name it: kata grade designs/${slug}\n`);
+    return call;
+  }
   mention(call, `Using ${slug}, the worksheet that you touched last.`);
   return onWorksheet(call, slug) ?? call;
 }
@@ -109,8 +115,7 @@ function asDesign(call: Call, key: string, word: string, { katas, design }: Mean
     if (kata === undefined || hasSheet(findWorkspace(cwd), word)) return call;
     throw onlyKata(word, kata);
   }
-  if (key === "file" && kata?.isBegun === true && !design.isBegun)
-    mention(call, kataNote(call.command, kata));
+  if (key === "file" && kata?.isBegun === true && !design.isBegun) mention(call, kataNote(kata));
   return { ...call, args: { ...call.args, [key]: design.slug } };
 }
 
@@ -131,8 +136,6 @@ function onWorksheet(call: Call, slug: string): Call | undefined {
       return instead("worksheet", slug);
     case "show":
       return instead("worksheet", slug, "--out", "-");
-    case "open":
-      return withArgs({ name: `designs/${slug}` });
     case "hint":
     case "history":
       return withArgs({ slug, isDesign: true });

@@ -9,15 +9,9 @@ export function worksheetNote(command: string, design: Meaning): string {
   return `${fact} worksheet with this name: ${worksheetCommand(command, design)}`;
 }
 
-/** Says that the name also has a coding kata, and how to do the same with that. */
-export function kataNote(command: string, { slug, isBegun }: Meaning): string {
-  if (command === "show" || command === "open") {
-    const name = slug.includes("/") ? slug : `katas/${slug}`;
-    return `A coding kata has this name too: kata ${command} ${name}`;
-  }
-  return isBegun
-    ? `You have begun a coding kata with this name: kata grade ${slug}`
-    : `A coding kata has this name too: kata start ${slug}`;
+/** Says that the user has begun a coding kata of this name, and how to grade it. */
+export function kataNote({ slug }: Meaning): string {
+  return `You have begun a coding kata with this name: kata grade ${slug}`;
 }
 
 /** The error of a command for katas that was given a worksheet's name. */
@@ -46,7 +40,8 @@ function worksheetCommand(command: string, { slug, isBegun }: Meaning): string {
   if (command === "mock") return `kata mock --format design --task ${slug}`;
   if (command === "watch" || command === "open") return `kata open designs/${slug}`;
   if (command === "review" || command === "solution") return `kata worksheet ${slug} --for answers`;
-  if (command === "hint" || command === "show") return `kata ${command} designs/${slug}`;
+  if (["hint", "show", "history"].includes(command) || (command === "grade" && isBegun))
+    return `kata ${command} designs/${slug}`;
   if (command.startsWith("practice")) return `kata practice flaws ${slug}`;
   return isBegun ? `kata worksheet grade ${slug}` : `kata worksheet ${slug}`;
 }
