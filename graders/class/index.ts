@@ -9,7 +9,7 @@ export {
   type SimilarPair,
 } from "./class-state.ts";
 export { isEncoding } from "./decode-text.ts";
-export { editionOfClass } from "./edition-of-class.ts";
+export { editionOfClass, editionOfStudent } from "./edition-of-class.ts";
 export { gradeTasks } from "./grade-tasks.ts";
 export { commonState, mergeShards, shardsIn } from "./merge-shards.ts";
 export {

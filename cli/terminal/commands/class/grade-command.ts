@@ -4,10 +4,8 @@ import { isAbsolute, resolve } from "node:path";
 import {
   abbreviateList,
   type ClassDesign,
-  classDesign,
   type ClassState,
   earlierTasksAfter,
-  editionOfClass,
   finalReport,
   gradeTasks,
   type Identity,
@@ -47,6 +45,7 @@ import { addAutograders } from "./platforms/add-autograders.ts";
 import { gradescopeTimes } from "./platforms/gradescope-times.ts";
 import { readRules } from "./read-rules.ts";
 import { writeResults } from "./report/write-results.ts";
+import { inCommonEdition, inStoredEditions, inStudentsEditions } from "./choose-editions.ts";
 import { requireSandbox } from "./require-sandbox.ts";
 import { wordFeedback } from "./sheets/word-feedback.ts";
 import type { CLASS_GRADE } from "./usage.ts";
@@ -74,9 +73,11 @@ export async function run(ctx: CliContext, args: Args): Promise<ExitCode> {
       encoding: args.encoding,
     });
   const { submissions, ignored, notes } = await read();
-  // An autograder sees one submission, whose author must not choose the rules.
-  const isOpenChoice = edition === undefined && only === undefined;
-  const designs = isOpenChoice ? inCommonEdition(ctx, asSet, submissions) : asSet;
+  let designs: readonly ClassDesign[] = asSet;
+  if (edition === undefined)
+    designs = (only === undefined ? inCommonEdition : inStudentsEditions)(ctx, asSet, submissions);
+  else if (only !== undefined && args.edition === undefined && previous !== undefined)
+    designs = inStoredEditions(asSet, previous);
   if (katas.length > 0)
     await requireSandbox(ctx, katas, results.path, args.withoutBubblewrap === true);
   for (const kata of katas)
@@ -161,26 +162,6 @@ function openResults({ cwd }: CliContext, { submissions, out = "results" }: Args
   }
   results.requireOurs();
   return results;
-}
-
-/** A new class takes the edition that most of its students have worked with, and says so. */
-function inCommonEdition(
-  ctx: CliContext,
-  designs: readonly ClassDesign[],
-  submissions: readonly Submission[],
-): readonly ClassDesign[] {
-  const common = editionOfClass(designs, submissions);
-  if (common === undefined) return designs;
-  const chosen = designs.map(({ source, original, set, rulings }) =>
-    classDesign(source, original, set, rulings, common),
-  );
-  const edition = Math.max(...chosen.map((it) => it.edition));
-  log(
-    ctx,
-    `This class takes edition ${edition} of the design rules, the most common among its worksheets. ` +
-      "For another, add --edition <number>.",
-  );
-  return chosen;
 }
 
 function onlyStudent(ctx: CliContext, args: Args, { formats }: Rules): Identity | undefined {

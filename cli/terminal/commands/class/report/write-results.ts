@@ -123,9 +123,7 @@ export function writeResults(
     const folder = pathFrom(ctx.cwd, results.path);
     const changes = keptGrades(students).map(({ name, detail }) => `${name}, ${detail}`);
     const lines = [
-      ...(designEdition === undefined
-        ? []
-        : [`Worksheets are graded by edition ${designEdition} of the rules.`]),
+      ...editionLines(state),
       ...katas.flatMap((kata) => polishNote(kata) ?? []).map((note) => wrap(note, ctx.columns)),
       wrap(`Wrote to ${folder}: ${names.join(", ")}`, ctx.columns, "", "  "),
       `Open:    ${join(folder, "index.html")}`,
@@ -198,4 +196,12 @@ function removeStale(
   } catch {
     // The folder was never written, or is not empty.
   }
+}
+
+function editionLines({ katas }: ClassState): string[] {
+  const designs = katas.flatMap(({ design }) => design ?? []);
+  const editions = new Set(designs.map(({ edition }) => edition));
+  if (editions.size > 1)
+    return designs.map((it) => `${it.system} is graded by edition ${it.edition} of the rules.`);
+  return [...editions].map((it) => `Worksheets are graded by edition ${it} of the rules.`);
 }

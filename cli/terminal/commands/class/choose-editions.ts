@@ -1,0 +1,63 @@
+import {
+  type ClassDesign,
+  classDesign,
+  type ClassState,
+  editionOfClass,
+  editionOfStudent,
+  type Submission,
+} from "../../../../graders/class/index.ts";
+import type { CliContext } from "../../../context.ts";
+
+/** A new class takes the edition that most of its students have worked with, and says so. */
+export function inCommonEdition(
+  ctx: CliContext,
+  designs: readonly ClassDesign[],
+  submissions: readonly Submission[],
+): readonly ClassDesign[] {
+  const common = editionOfClass(designs, submissions);
+  if (common === undefined) return designs;
+  const chosen = designs.map((design) => inEdition(design, common));
+  const edition = Math.max(...chosen.map((it) => it.edition));
+  ctx.stderr.write(
+    `This class takes edition ${edition} of the design rules, the most common among its worksheets. ` +
+      "For another, add --edition <number>.\n",
+  );
+  return chosen;
+}
+
+/** The first run for a single student follows each worksheet's edition, so that an upgrade of kata changes no verdict. */
+export function inStudentsEditions(
+  ctx: CliContext,
+  designs: readonly ClassDesign[],
+  submissions: readonly Submission[],
+): readonly ClassDesign[] {
+  const chosen: ClassDesign[] = [];
+  for (const design of designs) {
+    const edition =
+      editionOfStudent([design], submissions) ?? editionOfStudent(designs, submissions);
+    chosen.push(edition === undefined ? design : inEdition(design, edition));
+  }
+  if (chosen.length > 0) {
+    const editions = chosen.map(({ system, edition }) => `edition ${edition} for ${system.slug}`);
+    ctx.stderr.write(
+      `The design rules follow the student's worksheets: ${editions.join(", ")}.\n` +
+        "To grade every student by the same rules, pin the edition with --edition <number>.\n",
+    );
+  }
+  return chosen;
+}
+
+/** A later run for a single student keeps each problem's edition, which may be below the class's. */
+export function inStoredEditions(
+  designs: readonly ClassDesign[],
+  previous: ClassState,
+): readonly ClassDesign[] {
+  return designs.map((design) => {
+    const stored = previous.katas.find(({ slug }) => slug === design.slug)?.design?.edition;
+    return stored === undefined ? design : inEdition(design, stored);
+  });
+}
+
+function inEdition({ source, original, set, rulings }: ClassDesign, edition: number): ClassDesign {
+  return classDesign(source, original, set, rulings, edition);
+}
