@@ -2,7 +2,12 @@ import { readFileSync } from "node:fs";
 import { expect, test } from "vitest";
 import { PRESENTATION, SHORTENER_DICTATION } from "../../graders/fixtures/dictated-shortener.ts";
 import { SHORTENER } from "../../graders/fixtures/round-sheets.ts";
-import { readSessionLog, resumeSession, scoreRound } from "../../graders/rounds/index.ts";
+import {
+  readSessionLog,
+  resumeSession,
+  scoreRound,
+  speechFor,
+} from "../../graders/rounds/index.ts";
 import { Assistant } from "../dev/e2e/assistant.ts";
 
 const quote = "my whole design";
@@ -98,13 +103,38 @@ test("the candidate's own repair does not, and a forgotten flag can be sent afte
   const { assistant, criticize, firstFaults } = await presented();
   await assistant.hear("MySQL has two standbys.");
   await criticize();
-  await expect(assistant.draw(replicas)).rejects.toThrow("the copies of MySQL");
   const said = { boxes: [{ name: "MySQL", copies: 3, quote: "two standbys" }] };
   expect(await assistant.draw(said)).toContain("send it again with `correction`");
   expect(firstFaults()).toEqual(["machine"]);
   await assistant.draw({ ...replicas, correction: true });
   expect(firstFaults()).toEqual([]);
 });
+
+test.for([
+  [`${WRITE} [mode=insert]`, "mode=insert", "Let the database reject duplicates."],
+  ["Web->>Scanner: call [key=query]", "key=query", "That call is a read, not a charge."],
+])(
+  "as in 0.6.0, `%s` is drawn from a paraphrase, and shown beside it",
+  async ([step, attribute, words]) => {
+    const { assistant, sheet, session } = await presented();
+    const boxes = [{ name: "Scanner", kind: "external", quote }];
+    const steps = [WRITE, "Web->>Scanner: call"];
+    await assistant.draw({ boxes, ...shorten(steps, { dropAttributes: ["mode"] }) });
+    await assistant.call("next_question");
+    expect(sheet()).not.toContain(attribute);
+    const fix = shorten(
+      steps.map((it) => (step.startsWith(it) ? step : it)),
+      { attributes: [{ attribute, quote: words }], quote: words },
+    );
+    await expect(assistant.draw(fix)).rejects.toThrow("no recorded turn");
+    await assistant.hear(words);
+    expect(await assistant.draw(fix)).toContain(`\`${attribute}\` in \`shorten\`, from "${words}"`);
+    expect(sheet()).toContain(attribute);
+    const [shown] = speechFor(session(), session().events.at(-1));
+    expect(shown.text).toContain(words);
+    expect(shown.text).toContain(attribute);
+  },
+);
 
 test("undoing a drawing from before the criticism, and drawing again, is a correction", async () => {
   const { assistant, criticize, firstFaults } = await presented();

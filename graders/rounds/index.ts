@@ -18,9 +18,9 @@ export {
   wasSaidEarly,
 } from "./design/assisted/correct-first-design.ts";
 export { Dictation } from "./design/assisted/dictation.ts";
+export { drawnFrom } from "./design/drawn-from.ts";
 export { drawDictation } from "./design/assisted/draw-dictation.ts";
 export { candidateText, unquotedSentences } from "./design/assisted/quotations.ts";
-export { unsaidChanges } from "./design/assisted/unsaid-changes.ts";
 export { refusal } from "./design/assisted/refusal.ts";
 export { revisionOf, undone } from "./design/assisted/sheet-revisions.ts";
 export { unsourcedFigures } from "./design/assisted/unsourced-figures.ts";

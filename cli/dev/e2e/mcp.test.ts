@@ -56,9 +56,7 @@ test("a whole round survives a kill, hides its answers, and keeps the opinion ou
   await Promise.all([first.hear(PRESENTATION), first.draw(SHORTENER_DICTATION)]);
   expect(await first.call("next_question")).toContain("2: Web -> MySQL: write links");
   await first.hear("The insert fails if the code is taken.");
-  const change = (line: string) => first.draw({ changes: [{ line, quote: "the insert fails" }] });
-  await expect(change("2: with a Snowflake ID")).rejects.toThrow("do not state `id`");
-  await change("2: as an insert");
+  await first.draw({ changes: [{ line: "2: as an insert", quote: "the insert fails" }] });
   expect(await first.call("next_question", { deepDive: "c" })).toMatch(
     /Tell the candidate[^]*Challenge 2 of 6:/,
   );

@@ -3,14 +3,15 @@ import {
   candidateText,
   Dictation,
   drawDictation,
+  drawnFrom,
   gradeNow,
   isAboutRight,
   refusal,
   revisionOf,
+  type Session,
   stepQuestions,
   undone,
   unquotedSentences,
-  unsaidChanges,
   correctFirstDesign,
   isReplacingMistake,
   undoInFirstDesign,
@@ -54,10 +55,12 @@ export const DRAW = defineTool({
       ? await takeBack(round)
       : await draw(round, dictation, correction || isReplacingMistake(round.session));
     const { session, sheet } = round;
+    const isDrawn = revisionOf(sheet.text) !== revision;
     const lastTurn = session.events.filter((event) => candidateText(event) !== "").slice(-1);
     const unstated = stepQuestions(session, sheet.text).length;
     return paragraphs(
       `${outcome} Revision: ${revisionOf(sheet.text)}`,
+      !undo && isDrawn && fixToConfirm(session),
       (dictation.decisions ?? []).length > 0 &&
         "Notes are not tested. If a note has one box calling, reading or writing another, draw that as a step too.",
       bulletList("Tell the candidate:", estimateVerdicts(round, dictation)),
@@ -76,13 +79,6 @@ export const DRAW = defineTool({
 async function draw(round: Round, dictation: Dictation, isCorrection: boolean): Promise<string> {
   const { session } = round;
   const { sheet, drawing, lost, readings } = drawDictation(session, round.sheet.text, dictation);
-  const isFirstDesign = isCorrection && wasSaidEarly(session, drawing.quotes);
-  const unsaid = isFirstDesign ? [] : unsaidChanges(session, round.sheet, sheet, drawing.quotes);
-  if (unsaid.length > 0)
-    throw refusal(
-      `the quoted words do not state ${unsaid.join("; ")}`,
-      'Quote the passage that does, or draw the rest without these. Then ask only "How exactly would that work?", and suggest no term, box or number.',
-    );
   const isChange = sheet !== round.sheet.text;
   const corrections = isCorrection ? correctFirstDesign(session, dictation, sheet) : [];
   if (isChange) await round.saveSheet(sheet);
@@ -101,6 +97,16 @@ async function draw(round: Round, dictation: Dictation, isCorrection: boolean): 
   ]
     .filter((it) => it !== false)
     .join(" ");
+}
+
+/** The last drawing beside its quotes, once the first design is done. The candidate may not be watching the board. */
+function fixToConfirm({ drawings, snapshots }: Session): string {
+  const last = drawings.at(-1);
+  if (last === undefined || !snapshots.has("own")) return "";
+  return bulletList(
+    "kata checked that the candidate said these words, but not what they mean. Tell the candidate briefly what you drew, so that they can correct it:",
+    drawnFrom(last).map(({ parts, words }) => `${parts}, from ${words}`),
+  );
 }
 
 async function takeBack(round: Round): Promise<string> {

@@ -1,4 +1,5 @@
 import { KEY_ESTIMATES } from "../../designs/task/key-estimates.ts";
+import { drawnFrom } from "./drawn-from.ts";
 import type { SectionId } from "./plan-sections.ts";
 import { listOf } from "./probes/spoken-words.ts";
 import { scopeRequests } from "./scope-requests.ts";
@@ -113,7 +114,9 @@ export function speechFor(session: Session, event: SessionEvent): Speech[] {
     case "turn":
       return event.speaker === "interviewer" ? spoken("Interviewer:", event.text) : [];
     case "drawn":
-      return quiet(`Your assistant drew: ${event.summary}.`);
+      return drawnFrom(event).flatMap(({ parts, words }) =>
+        quiet(`From your words ${words}, your assistant drew: ${parts}.`),
+      );
     case "undone":
       return quiet("Your assistant took its last drawing back.");
     case "computed":

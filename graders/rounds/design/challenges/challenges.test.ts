@@ -11,7 +11,6 @@ import {
   type Line,
 } from "../../../fixtures/typed-session.ts";
 import { drawDictation } from "../assisted/draw-dictation.ts";
-import { unsaidChanges } from "../assisted/unsaid-changes.ts";
 import { carryEdit } from "../first-design/carry-edit.ts";
 import { ownDesign } from "../own-design.ts";
 import { posedChallenges } from "../posed-challenges.ts";
@@ -134,22 +133,6 @@ test("a silent candidate hears every challenge in 45 minutes", async () => {
   expect(posedChallenges(session).map(({ id }) => id)).toEqual(
     SYSTEM.design!.challenges!.map(({ id }) => id),
   );
-});
-
-test.each([
-  [FIX, "We handle that somehow", "I take the driver if nobody else has", 1],
-  ["with a lock", "I do it without a lock", "Select for update", 1],
-  ["box Memo: cache", "I'm not sure about a cache", "Keep it in memory", 1],
-  ["Trips DB: 60 shards, partition key cityId", "It is too busy", "Sixty ways, by city", 2],
-  ["box Near: cache", "I would not put a cache in front of it", "I would add a cache", 1],
-  ["policy: retries=7", "It should work out", "I would try again, up to seven times", 1],
-])("an assistant draws `%s` only if the quote describes it", async (line, vague, clear, count) => {
-  const session = await answered();
-  session.apply({ at: 0, kind: "turn", speaker: "candidate", text: clear });
-  const { sheet } = drawDictation(session, SILENT, { changes: [{ line, quote: clear }] });
-  expect(unsaidChanges(session, viewSheet(SILENT), sheet, [vague])).toHaveLength(count);
-  expect(unsaidChanges(session, viewSheet(SILENT), sheet, [clear])).toEqual([]);
-  expect(unsaidChanges(newSession({}, SYSTEM), viewSheet(SILENT), sheet, [vague])).toEqual([]);
 });
 
 test("an answer at a repaired step keeps the step's first answer", () => {

@@ -1,4 +1,5 @@
 import { findQuote } from "../assisted/quotations.ts";
+import { drawnFrom } from "../drawn-from.ts";
 import type { Session } from "../session.ts";
 import { clockText } from "../speech.ts";
 import type { ReportPart } from "./report-part.ts";
@@ -19,15 +20,7 @@ export function conversationPart({ events }: Session): ReportPart {
 
 /** The words that the assistant quoted for each part, without the drawings that it took back. */
 export function sourcesPart({ drawings }: Session): ReportPart {
-  const rows: string[][] = [];
-  for (const { summary, quotes, sources } of drawings) {
-    const quoted = (words: string): string => `"${oneLine(words)}"`;
-    if (sources === undefined) rows.push([summary, quotes.map(quoted).join("\n")]);
-    for (const quote of new Set(sources?.map((it) => it.quote))) {
-      const parts = sources?.filter((it) => it.quote === quote).map(({ part }) => part);
-      rows.push([[...new Set(parts)].join(", "), quoted(quote)]);
-    }
-  }
+  const rows = drawings.flatMap(drawnFrom).map(({ parts, words }) => [parts, words]);
   const caution =
     "kata checked that you said these words, but not what they mean. Where they only agree with the interviewer, the idea was not yours.";
   return {
