@@ -104,3 +104,14 @@ test("retries while Windows briefly locks the file", () => {
   expect(read()).toBe("new");
   expect(fs.renameSync).toHaveBeenCalledTimes(3);
 });
+
+test("a write removes the temporary files of killed writers, and no others", () => {
+  const { pid: ended } = spawnSync(process.execPath, ["--version"]);
+  const nameOf = (writer: string) => `.kata-${crypto.randomUUID()}${writer}.tmp`;
+  const [old, usersOwn] = [nameOf(""), "notes.tmp"];
+  const kept = [nameOf(`-${process.ppid}`), nameOf(""), usersOwn];
+  for (const name of [...kept, old, nameOf(`-${ended}`)]) fs.writeFileSync(join(dir, name), "");
+  for (const name of [old, usersOwn]) fs.utimesSync(join(dir, name), 0, 0);
+  replaceFile(file, "new");
+  expect(fs.readdirSync(dir).toSorted()).toEqual([...kept, "file"].toSorted());
+});

@@ -12,10 +12,11 @@ import {
   statSync,
   writeFileSync,
 } from "node:fs";
-import { dirname, join, resolve } from "node:path";
+import { dirname, resolve } from "node:path";
 import { canonicalPath } from "./canonical-path.ts";
 import { makeFolder } from "./make-folder.ts";
 import { renameWithRetry } from "./rename-with-retry.ts";
+import { removeAbandonedTempFiles, tempFileIn } from "./temp-files.ts";
 
 type Content = string | Uint8Array;
 
@@ -103,8 +104,8 @@ function withTempFile<T>(
   makeFolder(dirname(file));
   const old = lstatSync(file, { throwIfNoEntry: false });
   const keptMode = mode === undefined && old?.isFile() ? old.mode & 0o777 : undefined;
-  // This name is unguessable, and its length does not depend on the file's name.
-  const tempFile = join(dirname(file), `.kata-${crypto.randomUUID()}.tmp`);
+  removeAbandonedTempFiles(dirname(file));
+  const tempFile = tempFileIn(dirname(file));
   try {
     // Flushing is slow, so do it only when a power failure could destroy existing content.
     const flush = old !== undefined;

@@ -1,0 +1,42 @@
+import { rmSync } from "node:fs";
+import { join } from "node:path";
+import { namesIn, statsOf } from "./look-up.ts";
+
+/** Up to version 0.7.0, the name had no process ID. */
+const TEMP_NAME = /^\.kata-[0-9a-f-]{36}(?:-(?<pid>\d+))?\.tmp$/;
+/** No write takes this long. */
+const MAX_AGE_MS = 10 * 60_000;
+
+const cleanedFolders = new Set<string>();
+
+/** A path for a temporary file. It is unguessable, and names this process as its writer. */
+export function tempFileIn(folder: string): string {
+  return join(folder, `.kata-${crypto.randomUUID()}-${process.pid}.tmp`);
+}
+
+/** Deletes the temporary files that a killed process has left. Reads each folder only once. */
+export function removeAbandonedTempFiles(folder: string): void {
+  if (cleanedFolders.has(folder)) return;
+  cleanedFolders.add(folder);
+  for (const name of namesIn(folder)) {
+    const match = TEMP_NAME.exec(name);
+    if (match === null) continue;
+    const file = join(folder, name);
+    const pid = match.groups?.["pid"];
+    const ageMs = Date.now() - (statsOf(file)?.mtimeMs ?? 0);
+    try {
+      if (ageMs > MAX_AGE_MS || (pid !== undefined && hasEnded(Number(pid)))) rmSync(file);
+    } catch {
+      // The file is gone already, or belongs to another user.
+    }
+  }
+}
+
+function hasEnded(pid: number): boolean {
+  try {
+    process.kill(pid, 0);
+    return false;
+  } catch (error) {
+    return (error as NodeJS.ErrnoException).code === "ESRCH";
+  }
+}
