@@ -1,6 +1,7 @@
 import { spawn, type ChildProcess } from "node:child_process";
 import { createRequire } from "node:module";
 import { dirname, join } from "node:path";
+import { spawnablePath } from "../../../files/spawnable-path.ts";
 import { MAX_BYTES, MAX_SECONDS } from "../../../model/input-limits.ts";
 import { KataError } from "../../../model/kata-error.ts";
 import { schedulingOf, startDeadline } from "./deadline.ts";
@@ -91,7 +92,8 @@ function compiler(): string {
   const name = `@typescript/typescript-${process.platform}-${process.arch}`;
   try {
     const manifest = createRequire(import.meta.url).resolve(`${name}/package.json`);
-    return join(dirname(manifest), "lib", process.platform === "win32" ? "tsc.exe" : "tsc");
+    const program = process.platform === "win32" ? "tsc.exe" : "tsc";
+    return spawnablePath(join(dirname(manifest), "lib", program));
   } catch (cause) {
     throw new Error(`${name} is not installed; install kata again on this machine`, { cause });
   }
