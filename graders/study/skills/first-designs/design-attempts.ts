@@ -15,28 +15,37 @@ export interface Attempt {
 /** In the order in which they were logged. */
 export function attemptsOf(log: readonly DesignEvent[]): Attempt[] {
   const attempts: Attempt[] = [];
+  // Each key's last attempt with its trials, so that a long log is read in one pass.
+  const latest = new Map<string, { attempt: Attempt; trials: Trial[]; isDrawn: boolean }>();
   for (const event of log) {
-    const key = (event.kind === "judged" ? event.folder : undefined) ?? event.system;
-    let attempt = attempts.findLast((it) => it.key === key);
-    if (event.kind === "begun") {
-      // Whoever clears an estimate to type it again has not begun a second design.
-      const isUnderWay = attempt?.mayBeRevised === false && !attempt.entries.some(isDrawnIn);
-      if (!isUnderWay) attempts.push({ key, mayBeRevised: false, entries: [] });
-    } else if (event.kind === "judged") {
-      if (attempt === undefined) {
-        const mayBeRevised = event.folder === undefined || event.isFinal === true;
-        attempt = { key, mayBeRevised, entries: [] };
-        attempts.push(attempt);
-      }
-      attempt.entries.push({ ...event, trials: untried(attempt, event.trials) });
+    if (event.kind === "answer-seen") continue;
+    const judged = event.kind === "judged" ? event : undefined;
+    const key = judged?.folder ?? event.system;
+    let current = latest.get(key);
+    // Whoever clears an estimate to type it again has not begun a second design.
+    const isUnderWay = current?.attempt.mayBeRevised === false && !current.isDrawn;
+    if (current === undefined || (judged === undefined && !isUnderWay)) {
+      const mayBeRevised =
+        judged !== undefined && (judged.folder === undefined || judged.isFinal === true);
+      current = { attempt: { key, mayBeRevised, entries: [] }, trials: [], isDrawn: false };
+      latest.set(key, current);
+      attempts.push(current.attempt);
     }
+    if (judged === undefined) continue;
+    const entry = { ...judged, trials: untriedAfter(current.trials, judged.trials) };
+    current.attempt.entries.push(entry);
+    current.trials.push(...entry.trials);
+    current.isDrawn ||= isDrawnIn(entry);
   }
   return attempts;
 }
 
 /** The trials that have no result yet in this attempt, and those that do worse than before. */
 export function untried(attempt: Attempt | undefined, trials: readonly Trial[]): Trial[] {
-  const known = trialsOf(attempt);
+  return untriedAfter(trialsOf(attempt), trials);
+}
+
+function untriedAfter(known: readonly Trial[], trials: readonly Trial[]): Trial[] {
   const isNew = ({ id, score }: Trial): boolean =>
     known.every((it) => it.id !== id || (it.skill !== "estimating" && score < it.score));
   // A mistake may have been logged for its check, before the sheet had this challenge.

@@ -35,21 +35,51 @@ export async function readDesignEvidence(
     ...log.filter(({ kind }) => kind === "answer-seen"),
     ...readWalkThroughLog(ctx, workspace).map(({ system, at }) => ({ system, at: instantOf(at) })),
   ];
-  return attempts.flatMap((attempt) => {
-    const others = attempts.filter((it) => it !== attempt).flatMap(({ entries }) => entries);
-    return evidenceOf(attempt, (entry) => {
-      const isEarlier = (it: (typeof looks)[number]): boolean =>
-        it.system === entry.system && Number(it.at) < Number(entry.at);
+  const firstLooks = earliestTimes(looks);
+  const firstDrawings = firstDrawingsOf(attempts);
+  return attempts.flatMap((attempt) =>
+    evidenceOf(attempt, (entry) => {
+      const atMs = Number(entry.at);
+      const otherDrawing = firstDrawings.get(entry.system)?.find((it) => it.attempt !== attempt);
       const applies: Partial<Record<Discount, boolean>> = {
         untimed: entry.folder === undefined,
         revised: attempt.mayBeRevised,
-        "answer-seen": entry.isCopy === true || looks.some(isEarlier),
+        "answer-seen": entry.isCopy === true || (firstLooks.get(entry.system) ?? Infinity) < atMs,
         hint: entry.hasHints === true || entry.trials.some(({ withHelp }) => withHelp === true),
-        repeat: others.some((it) => isEarlier(it) && isDrawnIn(it)),
+        repeat: (otherDrawing?.atMs ?? Infinity) < atMs,
       };
       return (Object.keys(applies) as Discount[]).filter((it) => applies[it]);
-    });
-  });
+    }),
+  );
+}
+
+/** The earliest time for each design problem, in ms. */
+function earliestTimes(
+  events: readonly { readonly system: string; readonly at: Date | undefined }[],
+): Map<string, number> {
+  const earliest = new Map<string, number>();
+  for (const { system, at } of events)
+    if (Number(at) < (earliest.get(system) ?? Infinity)) earliest.set(system, Number(at));
+  return earliest;
+}
+
+interface FirstDrawing {
+  readonly attempt: Attempt;
+  readonly atMs: number;
+}
+
+/** For each design problem, when each attempt first drew it, earliest first. */
+function firstDrawingsOf(attempts: readonly Attempt[]): Map<string, FirstDrawing[]> {
+  const bySystem = new Map<string, FirstDrawing[]>();
+  for (const attempt of attempts) {
+    for (const [system, atMs] of earliestTimes(attempt.entries.filter(isDrawnIn))) {
+      const drawings = bySystem.get(system) ?? [];
+      drawings.push({ attempt, atMs });
+      bySystem.set(system, drawings);
+    }
+  }
+  for (const drawings of bySystem.values()) drawings.sort((a, b) => a.atMs - b.atMs);
+  return bySystem;
 }
 
 /** What the user did for a skill before any further help is their first design, so the rest is left out. */

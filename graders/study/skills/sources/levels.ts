@@ -7,11 +7,13 @@ import type { Evidence } from "../evidence.ts";
 export async function readLevelEvidence(ctx: Context, workspace: string): Promise<Evidence[]> {
   const solutions = readWalkThroughLog(ctx, workspace).filter((it) => it.kind === "solved");
   const evidence: Evidence[] = [];
+  const solvedLevels = new Set<string>();
   for (const solution of solutions) {
     const { system, stage, wasHelped } = solution;
     const at = instantOf(solution.at);
-    const first = solutions.find((it) => it.system === system && it.stage === stage);
-    if (wasHelped || first !== solution || at === undefined) continue;
+    const isRepeat = solvedLevels.has(`${system} ${stage}`);
+    solvedLevels.add(`${system} ${stage}`);
+    if (wasHelped || isRepeat || at === undefined) continue;
     // Loaded late, because it brings the design grader with it.
     const { describeLevel } = await import("./describe-level.ts");
     const level = await describeLevel(workspace, system, stage);
