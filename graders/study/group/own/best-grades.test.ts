@@ -15,3 +15,21 @@ test.for([
   for (const lines of [grades, grades.toReversed()])
     expect(bestGrades([kataRecord("lru-cache", lines)], new Map())).toMatchObject([best]);
 });
+
+test("giving up a second attempt keeps the first attempt's grade", () => {
+  const kata = "lru-cache";
+  const at = (day: number) => `2026-11-0${day}T10:00:00.000Z`;
+  const solved = (day: number, points: number) => ({
+    ...gradeOf(sampleReport({ solved: true })),
+    at: at(day),
+    points,
+  });
+  const again = { event: "started", kata, at: at(2) } as const;
+  const gaveUp = { event: "gave-up", kata, at: at(3) } as const;
+  const bestOf = (...lines: Parameters<typeof kataRecord>[1]) =>
+    bestGrades([kataRecord(kata, lines)], new Map());
+  const [first, later] = [solved(1, 96.5), solved(4, 100)];
+  expect(bestOf(first, again, gaveUp, later)).toMatchObject([{ points: 96.5, gaveUp: false }]);
+  expect(bestOf(first, again, later)).toMatchObject([{ points: 100, gaveUp: false }]);
+  expect(bestOf(again, gaveUp, later)).toMatchObject([{ points: 100, gaveUp: true }]);
+});

@@ -15,9 +15,16 @@ export function bestGrades(records: readonly KataRecord[], specs: InstalledSpecs
         .map((grade) => byOldestSpec(grade, specs));
       return [...new Set(eligible.map(({ specHash }) => specHash))].map((hash) => {
         const grades = eligible.filter(({ specHash }) => specHash === hash);
-        return sharedGrade(fromOneHost(grades), record);
+        return sharedGrade(fromOneHost(beforeGivingUp(grades, record)), record);
       });
     });
+}
+
+/** Once a kata is solved, giving up a later attempt must not improve its grade with our solution. */
+function beforeGivingUp(grades: readonly Grade[], { attempts }: KataRecord): readonly Grade[] {
+  const gaveUpAt = attempts.find(({ end }) => end?.outcome === "gave-up")?.end?.at;
+  const own = grades.filter(({ at }) => gaveUpAt === undefined || at <= gaveUpAt);
+  return own.some(isSolving) ? own : grades;
 }
 
 /** The terminal's grades, which are complete, unless only a browser has graded or solved the kata. */

@@ -277,3 +277,15 @@ test("new Python tests leave older Python grades unranked, and keep both languag
   ].map((it) => shareOf(contentOf(it), it.file));
   expect(places(shares, installed)).toEqual(["python 1", "typescript 1", "old -"]);
 });
+
+test("members who gave up tie behind all own work, and have not solved the kata", () => {
+  const shares = [
+    share("pasted", grade({ gaveUp: true })),
+    share("looked", grade({ ...HALF, gaveUp: true })),
+    share("trying", grade(HALF)),
+    share("honest", grade({ hints: 3, minutes: 90 })),
+  ];
+  expect(places(shares)).toEqual(["honest 1", "trying 2", "looked 3", "pasted 3"]);
+  const { standings } = compareShares(shares, new Map()).katas[0]!;
+  expect(standings.filter(({ solved }) => solved)).toMatchObject([{ member: "honest" }]);
+});

@@ -13,7 +13,7 @@ export interface Standing {
   readonly grade: MemberGrade;
   /** Starts at 1; ties share a place. Undefined for a grade from another spec. */
   readonly place: number | undefined;
-  /** False if the numbers are in doubt. */
+  /** False if the numbers are in doubt, or if the member gave up first. */
   readonly solved: boolean;
   /** Why the numbers cannot have come from a real grade. */
   readonly doubt: string | undefined;
@@ -126,7 +126,8 @@ function standingsOf(
 
 function standingOf({ member, grade }: Entry, place: number | undefined): Standing {
   const doubt = doubtOf(grade);
-  return { member, grade, place, solved: doubt === undefined && claimsSolved(grade), doubt };
+  const solved = doubt === undefined && !grade.gaveUp && claimsSolved(grade);
+  return { member, grade, place, solved, doubt };
 }
 
 /** Missing measurements rank last. A browser's times are not comparable with anything. */
@@ -135,6 +136,8 @@ function criteriaOf(
   all: readonly MemberGrade[],
   ranksRatios: boolean,
 ): Criteria {
+  // These points may come from our solution, so all who gave up tie.
+  if (tierOf(grade) === TIER.gaveUp) return [TIER.gaveUp];
   const speedOf = ({ budgets, inBrowser, timeNoise }: MemberGrade): Speed => ({
     ratio: ranksRatios && !inBrowser ? budgetRatio(budgets) : Infinity,
     noise: timeNoise,
@@ -150,10 +153,12 @@ function criteriaOf(
   ];
 }
 
+/** The first criterion of a place. Lower is better. */
+const TIER = { solved: 0, solvedInBrowser: 1, unsolved: 2, gaveUp: 3, inDoubt: 4 } as const;
+
 /** Every pair of grades is compared, and finding a tier hashes the grade's source. */
 const TIERS = new WeakMap<MemberGrade, number>();
 
-/** Solved, then solved as far as a browser can tell, then unsolved, then not believable. */
 function tierOf(grade: MemberGrade): number {
   const tier = TIERS.get(grade) ?? computeTier(grade);
   TIERS.set(grade, tier);
@@ -161,9 +166,10 @@ function tierOf(grade: MemberGrade): number {
 }
 
 function computeTier(grade: MemberGrade): number {
-  if (doubtOf(grade) !== undefined) return 3;
-  if (!claimsSolved(grade)) return 2;
-  return grade.inBrowser ? 1 : 0;
+  if (doubtOf(grade) !== undefined) return TIER.inDoubt;
+  if (grade.gaveUp) return TIER.gaveUp;
+  if (!claimsSolved(grade)) return TIER.unsolved;
+  return grade.inBrowser ? TIER.solvedInBrowser : TIER.solved;
 }
 
 function isCopy(a: MemberGrade, b: MemberGrade): boolean {

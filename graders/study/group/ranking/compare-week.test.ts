@@ -22,3 +22,13 @@ test("a share of an earlier release has a week too, from its grades", () => {
     { solved: ["lru-cache"], coded: ["trie"], sharedOn: undefined },
   ]);
 });
+
+test("a pass after giving up is work, but not a solved kata", () => {
+  const pasted = share("ada", grade({ gaveUp: true }));
+  const recentWork = [{ date: "2026-11-20", kind: "solved", name: "lru-cache" }] as const;
+  const week = { solved: [], coded: ["lru-cache"] };
+  expect(compareWeek([pasted, { ...pasted, recentWork }], "2026-11-23")).toMatchObject([
+    week,
+    week,
+  ]);
+});

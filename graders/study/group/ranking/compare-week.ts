@@ -31,19 +31,26 @@ export function compareWeek(shares: readonly Share[], today: CalendarDate): Memb
     const names = (wanted: SharedWork["kind"]): string[] => [
       ...new Set(work.flatMap(({ kind, name }) => (kind === wanted ? (name ?? []) : []))),
     ];
-    const solved = names("solved");
+    const solved = names("solved").filter((kata) => !gaveUpOn(kata, share));
+    const graded = new Set([...names("coded"), ...names("solved")]);
     return {
       member: share.as,
       sharedOn: dayOf(share.sharedAt),
       days: dates.map((date) => ({ date, isActive: work.some((it) => it.date === date) })),
       solved,
-      coded: names("coded").filter((kata) => !solved.includes(kata)),
+      coded: [...graded].filter((kata) => !solved.includes(kata)),
       designs: names("design"),
       walkThroughs: names("walk-through"),
       rounds: names("round"),
       drills: work.reduce((sum, { count = 0 }) => sum + count, 0),
     };
   });
+}
+
+/** A pass after giving up may be our solution. */
+function gaveUpOn(kata: string, { grades }: Share): boolean {
+  const own = grades.filter((it) => it.kata === kata);
+  return own.length > 0 && own.every(({ gaveUp }) => gaveUp);
 }
 
 /** A share of an earlier release has only the days of its best grades. */
