@@ -121,6 +121,7 @@ export {
   type Standing,
   withPlacesAsShared,
 } from "./group/ranking/compare-shares.ts";
+export { overallStandings } from "./group/ranking/overall-standings.ts";
 export { compareWeek, type MemberWeek } from "./group/ranking/compare-week.ts";
 export {
   type GroupComparison,

@@ -8,6 +8,7 @@ import {
 } from "../../../graders/study/index.ts";
 import { designRanking } from "./design-ranking.ts";
 import { kataRanking } from "./kata-ranking.ts";
+import { overallRanking } from "./overall-ranking.ts";
 import type { Ranking } from "./ranking.ts";
 import { roundRanking } from "./round-ranking.ts";
 import { titleOf } from "./system-title.ts";
@@ -22,8 +23,10 @@ export interface Section {
 }
 
 const RULES = {
+  overall:
+    "Tasks done come first: katas solved plus designs passed. Then come their points, and then wins. A win is a first place ahead of somebody in one of the tables below.",
   designs: `Each design was graded here. A pass comes first, then the challenges passed, then points, and only then the lower cost. Costs within ${percent(CLEARLY_DEARER - 1)} tie. A design shows its points once it passes.`,
-  katas: `Solved comes first, then points, cost (for a service kata), time (as a multiple of our solution's), hints and minutes. Times tie within a factor of ${SPEED_NOISE}, or more if they were noisy. Identical code with equal points ties, whatever its hints and minutes. A question mark means "not measured". A regrade counts only on the machine that ran it, so members may see different places.`,
+  katas: `Solved comes first, then points, cost (for a service kata), time (as a multiple of our solution's), hints and minutes. Members who gave up tie, behind all own work. Times tie within a factor of ${SPEED_NOISE}, or more if they were noisy. Identical code with equal points ties, whatever its hints and minutes. A question mark means "not measured". A regrade counts only on the machine that ran it, so members may see different places.`,
   rounds: "Only the first try at a mock interview counts. Its points are self-reported.",
 };
 
@@ -32,10 +35,16 @@ const RULES = {
  * @param titles what to call systems instead of their slugs
  */
 export function sectionsOf(
-  { designs, katas, mocks, regraded }: GroupComparison,
+  { overall, designs, katas, mocks, regraded }: GroupComparison,
   titles: Titles = {},
 ): Section[] {
+  const hasContest = overall.length > 1 && designs.length + katas.length + mocks.length > 0;
   return [
+    {
+      title: "Overall",
+      rule: RULES.overall,
+      rankings: hasContest ? [overallRanking(overall)] : [],
+    },
     { title: "Designs", rule: RULES.designs, rankings: designs.map(designRanking) },
     { title: "Katas", rule: RULES.katas, rankings: katas.map((it) => kataRanking(it, regraded)) },
     {

@@ -20,7 +20,7 @@ export function RankingCard({ ranking, you, action }: Props): ReactElement {
         {action}
       </header>
       <RecordTable
-        label={`Ranking of the ${kind} ${title}`}
+        label={kind === "overall" ? title : `Ranking of the ${kind} ${title}`}
         columns={["place", "member", ...columns]}
       >
         {rows.map(({ place, member, cells: [result, ...cells], tone }) => (

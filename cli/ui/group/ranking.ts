@@ -1,7 +1,7 @@
 /** One table of places, in words, as the terminal and the pages show it. */
 export interface Ranking {
-  readonly kind: "kata" | "design" | "round";
-  /** The slug of its kata or system. */
+  readonly kind: "overall" | "kata" | "design" | "round";
+  /** The slug of its kata or system. Empty for the overall standing. */
   readonly task: string;
   readonly title: string;
   /** After the place and the member. */

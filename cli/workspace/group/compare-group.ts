@@ -10,6 +10,7 @@ import {
   dateOf,
   type Gathered,
   type GroupComparison,
+  overallStandings,
   refutedUnseen,
   RegradeMemory,
   sameMembers,
@@ -86,10 +87,14 @@ export async function compareGroup(
     standings: [round],
   } of mocks)
     if (round?.format === "design") systems.push(round.kata);
-  return {
+  const tables = {
     ...withPlacesAsShared(compareShares(measured, specs), asShared),
     designs,
     mocks,
+  };
+  return {
+    ...tables,
+    overall: only === undefined ? overallStandings(tables) : [],
     week,
     systemTitles: await systemTitles(workspace, systems),
     regraded,

@@ -58,7 +58,7 @@ export function GroupPage(): ReactElement {
 }
 
 function actionOf({ kind, task, rows }: Ranking, katasWithCode: readonly string[]): ReactNode {
-  if (kind === "round") return undefined;
+  if (kind === "round" || kind === "overall") return undefined;
   if (kind === "kata" && katasWithCode.includes(task))
     return <ButtonLink href={ADDRESS.groupCode(task)}>Read the others' code</ButtonLink>;
   return kind === "kata" ? (

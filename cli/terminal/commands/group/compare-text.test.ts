@@ -10,6 +10,7 @@ import { compareText } from "./compare-text.ts";
 
 const groupOf = (shares: Parameters<typeof compareShares>[0]) => ({
   ...compareShares(shares, new Map()),
+  overall: [],
   designs: [],
   mocks: [],
   week: [],

@@ -3,10 +3,13 @@ import type { Regrade } from "./claims.ts";
 import type { MockComparison } from "./compare-mocks.ts";
 import type { Comparison } from "./compare-shares.ts";
 import type { MemberWeek } from "./compare-week.ts";
+import type { OverallStanding } from "./overall-standings.ts";
 import type { DesignComparison } from "./rank-designs.ts";
 
 /** Everything that the terminal and the app show of a group. */
 export interface GroupComparison extends Comparison {
+  /** Best first. Empty if only one task is compared. */
+  readonly overall: readonly OverallStanding[];
   readonly designs: readonly DesignComparison[];
   readonly mocks: readonly MockComparison[];
   readonly week: readonly MemberWeek[];
