@@ -1,19 +1,19 @@
 /** Worked cases of `trace-assembler`, for inputs that are too large or too rare to draw. */
-import { equal, upTo, type WorkedCases } from "kata/harness";
+import { equal, onShortStack, upTo, type WorkedCases } from "kata/harness";
 import type * as Stub from "../../../katas/operations/trace-assembler/stub.ts";
 
 export function pathCases({ criticalPath }: Pick<typeof Stub, "criticalPath">): WorkedCases {
   return {
-    "the root makes 12,000 calls in a row, without a gap": () => {
+    "the root makes 38,000 calls in a row, without a gap, and most of the stack is in use": () => {
       const root = {
         traceId: "t",
         spanId: "r",
         parentId: null,
         startMs: 0,
-        endMs: 12_000,
+        endMs: 38_000,
         failed: false,
       };
-      const calls = Array.from({ length: 12_000 }, (_, i) => ({
+      const calls = Array.from({ length: 38_000 }, (_, i) => ({
         ...root,
         spanId: `s${i}`,
         parentId: "r",
@@ -21,8 +21,9 @@ export function pathCases({ criticalPath }: Pick<typeof Stub, "criticalPath">): 
         endMs: i + 1,
       }));
       // A shorter trace comes first, so that a quadratic design is left to the budgets.
-      for (const i of upTo(129)) if (i === 0) criticalPath([root, ...calls.slice(0, 3_000)]);
-      equal(criticalPath([root, ...calls])?.length, 12_000, "the number of segments");
+      for (const i of upTo(38_000)) if (i === 0) criticalPath([root, ...calls.slice(0, 8_000)]);
+      const path = onShortStack(() => criticalPath([root, ...calls]));
+      equal(path?.length, 38_000, "the number of segments");
     },
   };
 }
