@@ -1,5 +1,5 @@
 /** Worked cases of `graph-store`, for what random inputs do not reach. */
-import { equal, upTo, type WorkedCases } from "kata/harness";
+import { equal, onShortStack, upTo, type WorkedCases } from "kata/harness";
 import type * as Stub from "../../../katas/databases/graph-store/stub.ts";
 import { type Edge, MemoryTable } from "./model.ts";
 
@@ -27,11 +27,20 @@ export function reachCases({ GraphStore }: Pick<typeof Stub, "GraphStore">): Wor
           `nodes within ${hops} hops of "0"`,
         );
     },
-    '12,000 nodes follow "a"': () => {
-      const graph = new GraphStore(
-        new MemoryTable(Array.from({ length: 12_000 }, (_, i): Edge => [`${i}`, "a"])),
-      );
-      equal(graph.within("a", 1, "in").length, 12_000, 'the length of within("a", 1, "in")');
+    '38,000 nodes follow "a", and most of the stack is in use': () => {
+      const withFollowers = (length: number): Stub.GraphStore =>
+        new GraphStore(new MemoryTable(Array.from({ length }, (_, i): Edge => [`${i}`, "a"])));
+      const [smaller, graph] = [withFollowers(12_000), withFollowers(38_000)];
+      // No rule limits time, so the smaller graph lets `upTo` excuse a quadratic design.
+      for (const i of upTo(38_000))
+        if (i === 0)
+          equal(
+            smaller.within("a", 1, "in").length,
+            12_000,
+            "nodes found with only 12,000 followers",
+          );
+      const found = onShortStack(() => graph.within("a", 1, "in"));
+      equal(found.length, 38_000, 'the length of within("a", 1, "in")');
     },
   };
 }
