@@ -1,7 +1,7 @@
 /** Judges `disaster-recovery` by the rules in katas/operations/disaster-recovery/README.md. */
-import { call, defineSpec, equal, fail, inSwarm, stringify } from "kata/harness";
+import { call, defineSpec, equal, fail, inSwarm, onShortStack, stringify } from "kata/harness";
 import type * as Stub from "../../../katas/operations/disaster-recovery/stub.ts";
-import { longChain } from "./long-chain.ts";
+import { longChain, manyLogs } from "./long-chain.ts";
 import { catalogs, forests, naiveObsolete, naivePlan, rescaled } from "./catalogs.ts";
 
 const TIMES_MS = Array.from({ length: 16 }, (_, i) => i);
@@ -104,7 +104,19 @@ defineSpec<typeof Stub>("disaster-recovery", ({ obsolete, planRestore }, check) 
 
   check.vector(
     "long-chain",
-    { claim: "a long chain is restored and kept whole", rule: 5, points: 8 },
+    {
+      claim: "a long chain is restored and kept whole",
+      rule: 5,
+      points: 8,
+      cases: {
+        "38,000 logs follow one full backup, or precede it, and most of the stack is in use": () =>
+          onShortStack(() => {
+            const plan = planRestore(manyLogs(38_000, 0), 38_000);
+            equal(plan?.ids.length, 38_001, "the backup and logs in the plan");
+            equal(obsolete(manyLogs(38_000, 38_000), 38_000).length, 38_000, "obsolete logs");
+          }),
+      },
+    },
     [{ length: 20_000, startMs: 1.7e12 }],
     ({ length, startMs }) => {
       const endMs = startMs + 2 * length;

@@ -17,3 +17,15 @@ export function longChain(length: number, startMs = 0): Catalog {
     })),
   };
 }
+
+/** One full backup, and a log for each ms from 0 to `count`. */
+export function manyLogs(count: number, backupAtMs: number): Catalog {
+  return {
+    backups: [{ id: "full", atMs: backupAtMs }],
+    logs: Array.from({ length: count }, (_, i) => ({
+      id: `log${i}`,
+      fromMs: i,
+      toMs: i + 1,
+    })),
+  };
+}
