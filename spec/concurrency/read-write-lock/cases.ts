@@ -1,5 +1,5 @@
 /** Worked cases for `read-write-lock`: sizes and values that its generators do not reach. */
-import { drainMicrotasks, equal, upTo, type WorkedCases } from "kata/harness";
+import { drainMicrotasks, equal, holds, upTo, type WorkedCases } from "kata/harness";
 import type * as Stub from "../../../katas/concurrency/read-write-lock/stub.ts";
 
 export function crowdCases({ ReadWriteLock }: Pick<typeof Stub, "ReadWriteLock">): WorkedCases {
@@ -34,7 +34,15 @@ export function streakCases({ ReadWriteLock }: Pick<typeof Stub, "ReadWriteLock"
           for (const _ of upTo(1_100)) void ask(many);
           void ask(last);
           await drainMicrotasks();
-          equal(granted.indexOf(last), 1_100, `grants before that of the ${last}`);
+          const before = granted.indexOf(last);
+          holds(
+            before === 1_100,
+            `the ${last}() that waits behind 1,100 calls of ${many}()`,
+            "it is granted after all of them",
+            before < 0
+              ? `it is never granted; ${granted.length} of those before it were`
+              : `it is granted after ${before} of them`,
+          );
         }
       },
   };
