@@ -12,11 +12,8 @@ export function keptCases({ FrameDecoder }: Pick<typeof Stub, "FrameDecoder">): 
       for (const i of upTo(awkward.PAST_CAPS.batch))
         decoder.push(new Uint8Array(205).fill(200, 4).fill(i % 251, 5));
       equal(kept.length, awkward.PAST_CAPS.batch, "the number of frames");
-      equal(
-        kept.findIndex((payload, i) => payload[0] !== i % 251),
-        -1,
-        "the index of a payload that has changed",
-      );
+      for (const [i, payload] of kept.entries())
+        equal(payload[0], i % 251, `the first byte of payload ${i}, once all have arrived`);
     },
   };
 }
