@@ -9,11 +9,7 @@ export function backlogCases({ TotalOrderBuffer }: typeof Stub): WorkedCases {
       for (const i of upTo(12_000)) buffer.add({ time: i + 1, node: "a" }, i);
       const items = buffer.observe({ time: 12_000, node: "b" });
       equal(items.length, 12_000, "the number of items that it delivers");
-      equal(
-        items.findIndex((item, i) => item !== i),
-        -1,
-        "the first place with a wrong item",
-      );
+      for (const [i, item] of items.entries()) equal(item, i, `the item delivered at index ${i}`);
     },
   };
 }
