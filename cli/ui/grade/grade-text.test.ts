@@ -104,7 +104,7 @@ describe("the most telling failure", () => {
     const text = show(report);
     expect(text.match(/check of \w+/g)).toEqual(["check of short"]);
     expect(text).toMatch(
-      /✗ long +goal: the claim of long\nOptional polish, for later \(7 points\): bad-size\n.*--all\n\n✗ failed/,
+      /✗ long +goal: the claim of long\nPolish \(edge cases\), for later \(7 points\): bad-size\n.*--all\n\n✗ failed/,
     );
     expect(text).not.toContain("open(-1)");
   });
@@ -276,9 +276,7 @@ describe.each([
 ])("the %s", (_, render) => {
   test("counts polish apart from the idea", () => {
     const report = rejected([broken("order"), ...times(4, (at) => badInput(`bad-${at}`, 1))]);
-    expect(render(report)).toMatch(
-      /fails 5 of 5 properties\. Of those, 4 are polish: edge cases that\s+can\s+wait/,
-    );
+    expect(render(report)).toMatch(/fails 5 of 5 properties\. Of those, 4 are only polish/);
   });
 
   test("tells two spellings of a name apart", () => {

@@ -51,7 +51,7 @@ export function polishBlock(
 export function polishLine(left: readonly PropertyResult[], style: Style, width: number): string {
   if (left.length === 0) return "";
   const ids = left.map(({ id }) => id).join(", ");
-  return style.dim(ellipsize(`Optional polish, for later (${pointsOf(left)}): ${ids}`, width));
+  return style.dim(ellipsize(`Polish (edge cases), for later (${pointsOf(left)}): ${ids}`, width));
 }
 
 /** The failing cases of a property, under what was expected of them. */

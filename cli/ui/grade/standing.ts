@@ -82,7 +82,7 @@ export function detailOf(report: GradeReport): string | undefined {
   if (judgeFailures(main) === undefined)
     return `${count} ${plural(count, "property is", "properties are")} left to polish.`;
   const failed = main.filter(({ outcome }) => outcome !== "held" && outcome !== "not-run").length;
-  return `Your code fails ${failed + count} of ${properties.length} properties. Of those, ${count} ${plural(count, "is", "are")} polish: edge cases that can wait.`;
+  return `Your code fails ${failed + count} of ${properties.length} properties. Of those, ${count} ${plural(count, "is", "are")} only polish.`;
 }
 
 /** The result of the properties in a sentence or two, while the budgets are still being measured. */

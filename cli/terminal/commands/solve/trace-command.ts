@@ -22,6 +22,7 @@ import { createStyle } from "../../../ui/text/style.ts";
 import { wrap } from "../../../ui/text/wrap.ts";
 import { foldIdleTimers } from "../../../ui/trace/fold-idle-timers.ts";
 import { traceMermaid } from "../../../ui/trace/trace-mermaid.ts";
+import { outcomeText } from "../../../ui/grade/outcome-words.ts";
 import { traceText } from "../../../ui/trace/trace-text.ts";
 import type { ArgsOf } from "../args-of.ts";
 import type { DEBUG, TRACE } from "./usage.ts";
@@ -124,5 +125,5 @@ async function runFailure(ctx: CliContext, args: Args): Promise<TracedRun> {
     });
   }
   const remark = actual === undefined ? what : `${what}: ${actual}`;
-  return { title: `${slug}: ${failed.id} ${failed.outcome}`, story, failed, remark };
+  return { title: `${slug}: ${failed.id} ${outcomeText(failed)}`, story, failed, remark };
 }
