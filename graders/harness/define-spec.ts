@@ -5,6 +5,7 @@ import type { DeclaredProperty, SpecPlan } from "../model/outcome.ts";
 import { installAmbientGuard, withGuard, withoutGuard } from "./ambient-guard.ts";
 import { announceCalls } from "./announce-calls.ts";
 import { CallCounter } from "./call-counter.ts";
+import { CallLog } from "./call-log.ts";
 import { Check } from "./check.ts";
 import { containBuffer } from "./contain-buffer.ts";
 import { nameErrorClasses } from "./error-names.ts";
@@ -64,6 +65,7 @@ export function defineSpec<Stub extends object>(
     describe(name, () => {
       let runners: ReadonlyMap<string, Runner> | undefined;
       const counter = new CallCounter();
+      const log = plan.logsCalls === true ? new CallLog() : undefined;
       const surveyor = subject.isSurveyed === true ? new Surveyor() : undefined;
       test("loads", { timeout: 0 }, async () => {
         if (afterSuccess && !ideaHeld) return;
@@ -74,7 +76,7 @@ export function defineSpec<Stub extends object>(
         const seen =
           plan.countsCalls === true
             ? watchSubject(loaded, counter)
-            : (surveyor?.watch(loaded) ?? loaded);
+            : ((log ?? surveyor)?.watch(loaded) ?? loaded);
         const check = collect(
           define,
           plan.announces === "calls" ? announceCalls(seen, name) : seen,
@@ -98,7 +100,7 @@ export function defineSpec<Stub extends object>(
           emit({ t: "started", subject: name, id });
           const seeded = { ...plan, seed: seed ?? plan.seed };
           const before = counter.total;
-          const record = await runProperty(subject, runner, seeded);
+          const record = await runProperty(subject, runner, seeded, log);
           if (plan.countsCalls === true) {
             emit({ t: "calls", subject: name, calls: counter.total - before });
           }

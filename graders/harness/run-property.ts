@@ -2,6 +2,7 @@ import fc from "fast-check";
 import type { PlannedSubject, PropertyRecord, SpecPlan } from "../model/outcome.ts";
 import { hash32 } from "../kit/hash32.ts";
 import { withGuard } from "./ambient-guard.ts";
+import type { CallLog } from "./call-log.ts";
 import { closerSeed, isCloserLookPath, lookCloser } from "./closer-look.ts";
 import { describeFailure } from "./describe-failure.ts";
 import { guest, withVariedArguments } from "./guest.ts";
@@ -42,6 +43,7 @@ export async function runProperty(
   subject: Omit<PlannedSubject, "file">,
   runner: Runner,
   plan: SpecPlan,
+  log?: CallLog,
 ): Promise<PropertyRecord> {
   const { declared } = runner;
   const { replay = plan.replay, looksCloser = isCloserLookPath(replay?.path ?? "") } = subject;
@@ -63,6 +65,7 @@ export async function runProperty(
     isDebugged: plan.debug !== undefined,
     onRun: (path) => {
       forgetPrinted();
+      log?.clear();
       if (plan.announces) emit({ t: "run", subject: name, seed, path });
     },
     onInput: (text) => plan.announces && emit({ t: "input", subject: name, input: text }),
@@ -78,6 +81,9 @@ export async function runProperty(
   const sharedState = replay && first.outcome === "held" && guest?.sharedState();
   const judged = sharedState ? await judgeAs({ ...trial, only: undefined }) : first;
   const note = guest?.takeNote(judged.failure !== undefined);
+  // The name of a worked case tells more than the two ends of a long log, unless the last call threw.
+  const isTold = Number(judged.path) >= FIRST_CASE_PATH && judged.outcome === "violated";
+  const steps = isTold && log?.isLong === true ? undefined : log?.steps();
 
   const isFixedInput =
     judge.kind === "random" &&
@@ -92,7 +98,9 @@ export async function runProperty(
     seed,
     ms: now() - startedMs,
     ...judged,
-    ...(note !== undefined && judged.failure && { failure: { note, ...judged.failure } }),
+    ...(judged.failure && {
+      failure: { ...(note !== undefined && { note }), ...(steps && { steps }), ...judged.failure },
+    }),
     ...(isFixedInput && { isFixedInput }),
     ...(sharedState && { sharedState }),
   };

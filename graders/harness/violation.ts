@@ -54,7 +54,8 @@ export function close(actual: number, expected: number, what: string, relative =
 /** Holds when `min <= actual <= max`; NaN never does. */
 export function within(actual: number, min: number, max: number, what: string): void {
   if (actual >= min && actual <= max) return;
-  throw new Violation({ what, expected: `${min} to ${max}`, actual: stringify(actual) });
+  const expected = min === max ? `${min}` : `${min} to ${max}`;
+  throw new Violation({ what, expected, actual: stringify(actual) });
 }
 
 /** Holds when the condition is true; `expected` and `actual` are sentences. */

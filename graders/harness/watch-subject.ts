@@ -1,15 +1,32 @@
 import type { CallCounter } from "./call-counter.ts";
+import type { Use } from "./intercept.ts";
 
-/**
- * Wraps a subject's exports to count each call on them and on the objects they create. `new`,
- * methods and functions count; field reads and the subject's internal calls do not. The wrappers
- * expose neither the subject's functions nor their source.
- */
+/** One use of the subject by outside code. Its values are the subject's own, not their wrappers. */
+export interface SubjectUse extends Use {
+  readonly receiver?: unknown;
+  readonly callee?: unknown;
+}
+
+/** Is told of each use, and performs it by calling `proceed`. */
+type Watcher = (use: SubjectUse, proceed: () => unknown) => unknown;
+
+/** Counts each `new` and each call of a method or function. Field reads do not count. */
 export function watchSubject<Subject extends object>(
   subject: Subject,
   counter: CallCounter,
 ): Subject {
-  const watch = new SubjectWatch(counter);
+  return wrapSubject(subject, ({ kind, name }, proceed) => {
+    if (kind !== "read") counter.add(kind === "new" ? `new ${name}` : name, 1);
+    return proceed();
+  });
+}
+
+/**
+ * Wraps a subject's exports and the objects they create, so that a watcher sees each use but none of
+ * the subject's internal calls. The wrappers expose neither the subject's functions nor their source.
+ */
+export function wrapSubject<Subject extends object>(subject: Subject, watcher: Watcher): Subject {
+  const watch = new SubjectWatch(watcher);
   const watched = Object.entries(subject).map(([name, value]) => [name, watch.show(value, name)]);
   return Object.fromEntries(watched) as Subject;
 }
@@ -18,12 +35,12 @@ type AnyFunction = (...args: unknown[]) => unknown;
 
 /** Wraps the subject's values in facades, and unwraps facades that are passed back in. */
 class SubjectWatch {
-  readonly #counter: CallCounter;
+  readonly #watcher: Watcher;
   readonly #facades = new WeakMap<object, object>();
   readonly #real = new WeakMap<object, object>();
 
-  constructor(counter: CallCounter) {
-    this.#counter = counter;
+  constructor(watcher: Watcher) {
+    this.#watcher = watcher;
   }
 
   /** The value to expose in place of one that the subject returned. */
@@ -53,14 +70,14 @@ class SubjectWatch {
     return new Proxy(function facade() {}, {
       apply: (_, self, args: unknown[]) => this.#call(real, self, args, name),
       construct: (_, args: unknown[]) => {
-        this.#counter.add(`new ${name}`, 1);
-        const made: object = Reflect.construct(
-          real as AnyFunction,
-          args.map((value) => this.#take(value)),
+        const taken = args.map((value) => this.#take(value));
+        const made = this.#watcher({ kind: "new", name, args: taken }, () =>
+          Reflect.construct(real as AnyFunction, taken),
         );
         return this.show(made, name) as object;
       },
       get: (target, key) => {
+        if (key === "name") return name;
         if (key in Function.prototype || key === "prototype") return Reflect.get(target, key);
         return this.show(Reflect.get(real, key, real), `${name}.${String(key)}`);
       },
@@ -74,7 +91,10 @@ class SubjectWatch {
     return new Proxy(Object.create(prototype) as object, {
       get: (_, key) => {
         if (key === "constructor") return maker;
-        return this.show(Reflect.get(real, key, real), String(key));
+        const name = String(key);
+        const use = { kind: "read", name, receiver: real, args: [] } as const;
+        const value = this.#watcher(use, () => Reflect.get(real, key, real));
+        return this.show(value, name);
       },
       set: (_, key, value) => Reflect.set(real, key, this.#take(value), real),
       has: (_, key) => Reflect.has(real, key),
@@ -90,20 +110,25 @@ class SubjectWatch {
   }
 
   #call(real: object, self: unknown, args: unknown[], name: string): unknown {
-    this.#counter.add(name, 1);
+    const receiver = this.#take(self);
     const taken = args.map((value) => this.#take(value));
-    return this.show(Reflect.apply(real as AnyFunction, this.#take(self), taken), name);
+    const result = this.#watcher({ kind: "call", name, receiver, callee: real, args: taken }, () =>
+      Reflect.apply(real as AnyFunction, receiver, taken),
+    );
+    return this.show(result, name);
   }
 }
 
 /** Whether a value is an instance of one of the subject's classes, or an object with methods. */
-function isOwn(value: unknown): value is object {
+export function isOwn(value: unknown): value is object {
   if (typeof value !== "object" || value === null || value instanceof Error) return false;
   const prototype: unknown = Object.getPrototypeOf(value);
   if (prototype === Object.prototype || prototype === null) {
     return Object.values(value).some((member) => typeof member === "function");
   }
   const { constructor: made } = value as { constructor?: unknown };
+  // Its methods are on a prototype without a class, as those of a Python object are.
+  if (made === Object) return !(Symbol.iterator in value);
   return typeof made === "function" && !/\{\s*\[native code\]\s*\}\s*$/.test(sourceOf(made));
 }
 

@@ -41,5 +41,6 @@ export { suggest } from "./suggest.ts";
 export type { ChartPanel, ChartSeries } from "./time-chart.ts";
 export type { Trace } from "./trace.ts";
 export { compilerOptions, isHarmless, STUB_FALLBACK } from "./type-rules.ts";
+export { unwrittenMethod } from "./unwritten-method.ts";
 export { withoutControls } from "./without-controls.ts";
 export { pythonName } from "./python-names.ts";

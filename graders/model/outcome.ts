@@ -54,7 +54,7 @@ export const Failure = z.strictObject({
   actual: z.string().optional(),
   /** The shrunk input, as a JavaScript literal. */
   input: z.string().optional(),
-  /** The steps of a script up to the one that broke the rule. */
+  /** The steps of a script up to the one that broke the rule, or else the calls on the subject. */
   steps: z.array(z.string()).optional(),
   /** How many steps came before those. */
   earlierSteps: z.int().optional(),
@@ -216,6 +216,8 @@ export interface SpecPlan {
   readonly judgeVersion?: number | undefined;
   /** Announces each run before it starts, or each call as well. */
   readonly announces?: "runs" | "calls";
+  /** Gives each failure the calls that the spec made for its input, as its steps. */
+  readonly logsCalls?: boolean;
   /** Reports how many calls each property makes on the subject. */
   readonly countsCalls?: boolean;
   /** Runs the example of a simulation instead of the properties. */

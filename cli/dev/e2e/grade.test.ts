@@ -66,6 +66,15 @@ describe("a grade", () => {
     expect(wide.filter((line) => !line.includes("--replay"))).toEqual([]);
   });
 
+  test("of a property without steps shows the calls that led to its failure", async () => {
+    folder.attempt(SOUND.replace("this.#counts.get(word) ?? 0", "this.#counts.size"));
+    const { code, report: graded } = await folder.report(["--only", "words-are-apart"]);
+    expect(code).toBe(1);
+    const { input = "", steps } = graded.properties[1]?.failure ?? {};
+    const [added, asked] = (JSON.parse(input) as string[]).map((word) => JSON.stringify(word));
+    expect(steps).toEqual(["new Tally()", `add(${added}) -> 1`, `count(${asked}) -> 1`]);
+  });
+
   test("is the same twice", async () => {
     folder.attempt(SOUND.replace('word === ""', "word.length > 3"));
     const [one, two] = [(await folder.report()).report, (await folder.report()).report];

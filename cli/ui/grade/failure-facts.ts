@@ -1,16 +1,13 @@
-import type { Failure, PropertyResult, Trace } from "../../../graders/model/index.ts";
+import {
+  type Failure,
+  type PropertyResult,
+  type Trace,
+  unwrittenMethod,
+} from "../../../graders/model/index.ts";
 import { condenseTrace } from "../trace/condense-trace.ts";
-
-const UNWRITTEN =
-  /^(?:(?:threw|rejects with|rejected with) Error: unimplemented|raise[ds] NotImplementedError): (.+)$/;
 
 export function isUnwritten({ failure }: PropertyResult): boolean {
   return unwrittenMethod(failure) !== undefined;
-}
-
-/** The method that still throws the stub's error, if that is all that failed. */
-export function unwrittenMethod(failure: Failure | undefined): string | undefined {
-  return UNWRITTEN.exec(failure?.actual ?? "")?.[1];
 }
 
 /** The part of a script's input that its steps do not show. */

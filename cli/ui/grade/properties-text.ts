@@ -2,6 +2,7 @@ import {
   type GradeReport,
   type PropertyResult,
   shareOfLimit,
+  unwrittenMethod,
   withoutControls,
   worstMeasure,
 } from "../../../graders/model/index.ts";
@@ -11,7 +12,6 @@ import { MARKS } from "../text/marks.ts";
 import { type Style, textWidth } from "../text/style.ts";
 import { wrap } from "../text/wrap.ts";
 import { frameIn } from "./attempt-pointers.ts";
-import { unwrittenMethod } from "./failure-facts.ts";
 import { formatPoints } from "./grade-facts.ts";
 import { OUTCOME_WORDS, outcomeText } from "./outcome-words.ts";
 

@@ -1,6 +1,5 @@
 import type { ReactNode } from "react";
-import type { GradeReport } from "../../../graders/model/index.ts";
-import { unwrittenMethod } from "../grade/failure-facts.ts";
+import { type GradeReport, unwrittenMethod } from "../../../graders/model/index.ts";
 import { isPython } from "../grade/grade-facts.ts";
 import { Card } from "../parts/card.tsx";
 import { type CodePlace, placeOf, thrownAt } from "./code-place.ts";

@@ -1,5 +1,5 @@
 import type { GradeProgress } from "../../../../graders/katas/index.ts";
-import { unwrittenMethod } from "../../../ui/grade/failure-facts.ts";
+import { unwrittenMethod } from "../../../../graders/model/index.ts";
 import { propertyTitle } from "../../../ui/report/check-words.ts";
 import type { GradeStep } from "../../api/katas.ts";
 

@@ -20,6 +20,7 @@ import { isOverLimit, staticCheck } from "../run/static-check.ts";
 import { typecheck, type TypeCheck } from "../run/typecheck.ts";
 import { WarmSpec } from "../run/warm-spec.ts";
 import { addBudgets, loadBudgetJudge } from "./add-budgets.ts";
+import { addCalls } from "./add-calls.ts";
 import { addCosts } from "./add-costs.ts";
 import { checkProperty, checkReadable, checkReplayed, readToken } from "./check-request.ts";
 import { environment } from "./environment.ts";
@@ -106,7 +107,8 @@ async function gradeAgainst(
   checkReplayed(plan, firstRun);
   const { run, stops } = await runPastPolish(kata, plan, firstRun, signal);
   throwIfInterrupted(request);
-  const all = propertyResults(kata, run, plan, hash, stops);
+  const all = await addCalls(kata, plan, propertyResults(kata, run, plan, hash, stops), signal);
+  throwIfInterrupted(request);
   const properties = all.filter(({ id }) => requirements.properties?.includes(id) ?? true);
   checkProperty(plan.only, properties, kata.slug);
 
