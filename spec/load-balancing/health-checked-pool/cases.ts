@@ -9,9 +9,11 @@ export function crowdCases({
       const pool = new HealthCheckedPool({ clock: { now: () => 0 } });
       for (const id of ["a", "b", "c"]) pool.add(id);
       const picks = Array.from(upTo(awkward.PAST_CAPS.entries), (i) => pool.pick(`s${i}`));
-      const turns = picks.slice(0, 3).join(", ");
-      for (const [i, id] of picks.entries())
-        equal(id, picks[i % 3], `pick("s${i}"), after picks that began with ${turns}`);
+      equal(
+        picks.findIndex((id, i) => id !== picks[i % 3]),
+        -1,
+        "the index of a pick out of turn",
+      );
       pool.drain(picks[0]!, true);
       equal(pool.pick("s0"), picks[0], "the backend of the first session");
     },
