@@ -189,8 +189,11 @@ defineSpec<typeof Stub>("linearizability-checker", ({ checkLinearizable }, check
       if (shape === "six at a time") return;
       const indexes = indexesOf(verdict);
       equal(indexes.length, ops.length - (verdict.ok ? 0 : 1), `${what}: operations in order`);
-      for (const [i, index] of indexes.entries())
-        equal(index, i, `${what}: the operation at place ${i} of the order`);
+      equal(
+        indexes.findIndex((index, i) => index !== i),
+        -1,
+        `${what}: the first wrong entry`,
+      );
       equal(checkLinearizable([], modelOf("register")), { ok: true, order: [] }, "no operations");
     },
   );
