@@ -1,5 +1,5 @@
 /** Worked cases of `write-ahead-log`, for what random inputs do not reach. */
-import { equal, FaultyDisk, upTo, type WorkedCases } from "kata/harness";
+import { equal, FaultyDisk, onShortStack, upTo, type WorkedCases } from "kata/harness";
 import type * as Stub from "../../../katas/databases/write-ahead-log/stub.ts";
 
 const newFile = (): Stub.LogFile => new FaultyDisk().file("log");
@@ -43,7 +43,7 @@ export function sizeCases({ WalStore }: Pick<typeof Stub, "WalStore">): WorkedCa
       const file = fileWith(WalStore, 161, "x".repeat(65_536));
       equal(new WalStore(file).keys().length, 161, "the number of keys");
     },
-    "one commit has 66,000 writes, and the store restarts, or a crash cuts its last 3 bytes off":
+    "with most of the stack in use, one commit has 66,000 writes; the store restarts, or a crash cuts its last 3 bytes off":
       () => {
         let file = newFile();
         let tx = new WalStore(file).begin();
@@ -57,8 +57,10 @@ export function sizeCases({ WalStore }: Pick<typeof Stub, "WalStore">): WorkedCa
           }
           tx.set(`${i}`, "x");
         }
-        tx.commit();
-        equal(new WalStore(file).keys().length, 66_000, "the number of keys");
+        onShortStack(() => {
+          tx.commit();
+          equal(new WalStore(file).keys().length, 66_000, "the number of keys");
+        });
         judgeCrash(WalStore, file, 66_000, "x", (bytes) => bytes.slice(0, -3));
       },
     "12,000 commits set a key each, and the store restarts": () => {

@@ -16,4 +16,5 @@ replace:
   "Odd texts and errors": "Odd texts"
   "be `__proto__`, or start": "start"
   "The store also fails if the file raises `None`.": ""
+  ", with room on the stack for only about 33,000 arguments, so do not spread all writes into a call": ""
   "getIn": "get_in"
