@@ -1,9 +1,10 @@
 import { cannotWrite, pathFrom, shellWord } from "../../../graders/files/index.ts";
 import { readCoachProof } from "../../../graders/katas/index.ts";
 import { KataError, type Pack } from "../../../graders/model/index.ts";
+import { findWorkspace, readPackRecords } from "../../../graders/records/index.ts";
 import type { CliContext } from "../../context.ts";
 import type { Face } from "../face.ts";
-import { obtainConsent, saveConsent } from "./consent-store.ts";
+import { hasSavedConsent, obtainConsent, saveConsent } from "./consent-store.ts";
 
 /**
  * Accepts a student pack if its fingerprint matches the one that the coach gave out.
@@ -31,6 +32,11 @@ export function acceptFingerprint(ctx: CliContext, pack: Pack, given: string): v
   }
 }
 
+/** Whether the user has accepted this build of a student pack. */
+export function isAccepted(ctx: CliContext, pack: Pack): boolean {
+  return hasSavedConsent(ctx, topicOf(readCoachProof(pack).fingerprint));
+}
+
 /**
  * The coach's proof counts once the student has accepted its fingerprint.
  * @throws KataError `pack-unaccepted` or `pack-changed`
@@ -40,7 +46,10 @@ export async function requireAccepted(ctx: CliContext, face: Face, pack: Pack): 
   const { fingerprint } = readCoachProof(pack);
   const ask = (): Promise<boolean> => face.confirmFingerprint(pack, fingerprint);
   if (await obtainConsent(ctx, topicOf(fingerprint), root, ask)) return;
-  throw new KataError("pack-unaccepted", { namespace, folder: shellWord(pathFrom(ctx.cwd, root)) });
+  // A package that is added again by its folder would count as a second pack with the same name.
+  const record = readPackRecords(findWorkspace(ctx.cwd)).find((it) => it.namespace === namespace);
+  const source = record !== undefined && "npm" in record ? record.npm : pathFrom(ctx.cwd, root);
+  throw new KataError("pack-unaccepted", { namespace, folder: shellWord(source) });
 }
 
 function topicOf(fingerprint: string): string {

@@ -1,16 +1,20 @@
+import { existsSync } from "node:fs";
+import { join } from "node:path";
 import { systemSources } from "../../../../graders/designs/index.ts";
+import { shellWord } from "../../../../graders/files/index.ts";
 import { findKata, readPack } from "../../../../graders/katas/index.ts";
 import { KataError, type Pack, withoutControls } from "../../../../graders/model/index.ts";
 import {
   addPackRecord,
   findWorkspace,
+  hasAttemptFiles,
   type LocatedPack,
   locatePack,
   readPackRecords,
   sourceOf,
 } from "../../../../graders/records/index.ts";
 import type { CliContext } from "../../../context.ts";
-import { acceptFingerprint } from "../../../workspace/packs/accept-fingerprint.ts";
+import { acceptFingerprint, isAccepted } from "../../../workspace/packs/accept-fingerprint.ts";
 import { clashesText } from "../../../workspace/packs/contents/contents-text.ts";
 import { canOpen } from "../../../workspace/packs/contents/design-task-files.ts";
 import { findNameClashes } from "../../../workspace/packs/contents/name-clashes.ts";
@@ -49,35 +53,44 @@ export async function addPack(
     .filter(canOpen)
     .filter(({ file }) => !clashes.some((clash) => clash.file === file));
   const inUse = { ...contents, designTasks };
+  const isLocked = pack.isForStudents && inUse.katas.length > 0 && !isAccepted(ctx, pack);
   const lines = [
     `${known === undefined ? "Added" : "Already here:"} ${describePack(inUse)}`,
     ...inUse.katas.map(({ slug }) => `  ${slug}`),
     ...designTasks.map(({ slug }) => `  ${namespace}/${slug} (design problem)`),
     "",
-    ...trustLines(inUse, fingerprint !== undefined),
-    ...firstSteps(inUse),
+    ...(isLocked
+      ? acceptSteps(source)
+      : [...trustLines(inUse, fingerprint !== undefined), ...firstSteps(ctx, inUse)]),
   ];
   ctx.stdout.write(withoutControls(`${lines.join("\n")}\n`));
 }
 
-function trustLines({ pack, katas }: PackContents, hasFingerprint: boolean): string[] {
-  if (hasFingerprint) return ["Its fingerprint matches."];
-  if (pack.isForStudents)
-    return katas.length > 0
-      ? ["Its fingerprint is checked before the first use of a kata."]
-      : ["To check that it comes from your teacher, add it again with --fingerprint."];
-  if (katas.length === 0) return [];
+/** The fingerprint is not printed: one that is copied from the pack itself proves nothing. */
+function acceptSteps(source: string): string[] {
   return [
-    "Each kata is verified before its first use. To verify all now:",
-    `Verify:  kata author verify ${pack.namespace}`,
+    "You cannot start its katas yet. Ask your teacher for the pack's fingerprint, and run:",
+    `  kata pack add ${shellWord(source)} --fingerprint <from your teacher>`,
   ];
 }
 
-function firstSteps({
-  katas: [kata],
-  designTasks: [task],
-  lessonsAndCards,
-}: PackContents): string[] {
+function trustLines({ pack, katas }: PackContents, hasFingerprint: boolean): string[] {
+  if (hasFingerprint) return ["Its fingerprint matches."];
+  if (!pack.isForStudents)
+    return katas.length > 0 ? ["Each kata is checked on this machine before its first use."] : [];
+  return katas.length > 0
+    ? ["You have already accepted its fingerprint."]
+    : ["To check that it comes from your teacher, add it again with --fingerprint."];
+}
+
+/** Work that has begun is passed over, because starting it again is refused. */
+function firstSteps(
+  ctx: CliContext,
+  { katas, designTasks, lessonsAndCards }: PackContents,
+): string[] {
+  const kata = katas.find(({ slug }) => !hasAttemptFiles(ctx, slug));
+  const worksheets = join(findWorkspace(ctx.cwd), "worksheets");
+  const task = designTasks.find(({ slug }) => !existsSync(join(worksheets, `${slug}.md`)));
   const [lesson] = lessonsAndCards.lessons;
   return [
     ...(lesson === undefined ? [] : [`Read:    kata show ${lesson}`]),
