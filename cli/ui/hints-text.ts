@@ -11,6 +11,8 @@ export function hintsText(
 ): string {
   const markdown = hints.map(({ number, text }) => `**Hint ${number} of ${total}**\n\n${text}`);
   if (onFailure !== undefined) markdown.unshift(`**Hint for your last grade**\n\n${onFailure}`);
+  if (markdown.length === 0)
+    return `${slug} has no hints. A grade shows an input on which your code fails: kata grade ${slug}\n`;
   const next = remaining === undefined ? "" : `\n${nextStep(slug, remaining, pack)}\n`;
   return renderMarkdown(markdown.join("\n\n"), ctx) + next;
 }

@@ -65,6 +65,6 @@ export const CLASS_ERRORS = {
   "no-solutions": {
     exit: EXIT.usage,
     title: "This needs the solutions, and {slug} was built for students without them.",
-    hint: "Your teacher has the full pack. start, test, grade, watch, debug and hint work without it.",
+    hint: "Your teacher has the full pack. start, test, grade, watch, debug and hint work without it. Once you have solved the kata, review shows its follow-up questions.",
   },
 } as const;

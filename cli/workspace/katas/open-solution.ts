@@ -21,7 +21,7 @@ export function openSolution(
 ): void {
   const { slug, paths } = kata;
   requireSolutions(kata);
-  const missing = [paths.statement, paths.notes, paths.reference].find((it) => !existsSync(it));
+  const missing = [paths.statement, paths.reference].find((it) => !existsSync(it));
   if (missing !== undefined)
     throw new KataError("content-broken", { slug, why: `${missing} is missing` });
   unlockSolution(ctx, readRecords(ctx).of(slug), givesUp, command);

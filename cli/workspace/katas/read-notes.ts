@@ -1,12 +1,13 @@
-import { readFileSync } from "node:fs";
+import { existsSync, readFileSync } from "node:fs";
 import { readPythonNotes } from "../../../graders/katas/index.ts";
 import { type KataPaths, languageOf } from "../../../graders/model/index.ts";
 
 const FOR_PYTHON =
   "These notes describe our TypeScript solution. Names and details may differ in Python.";
 
-/** The notes on our solution, as Markdown. A pack's kata may have no notes of its own for Python. */
+/** The notes on our solution, as Markdown. A pack's kata may have no notes, or none of its own for Python. */
 export function readNotes(paths: KataPaths): string {
+  if (!existsSync(paths.notes)) return "";
   const notes = readFileSync(paths.notes, "utf8");
   if (languageOf(paths.reference) === "typescript") return notes;
   return (

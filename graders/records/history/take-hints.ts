@@ -3,7 +3,6 @@ import { isV1Pass } from "./history-v1.ts";
 import type { KataOnDisk } from "../../katas/catalog/read-index.ts";
 import { parseStatement } from "../../katas/catalog/statement.ts";
 import type { Context } from "../../model/context.ts";
-import { KataError } from "../../model/kata-error.ts";
 import { findWorkspace } from "../workspace.ts";
 import { appendEvent } from "./history-file.ts";
 import type { FailureHint, KataRecord } from "./kata-record.ts";
@@ -21,7 +20,6 @@ export interface TakenHints {
 /**
  * Records and returns the next hint, or all of them after the last hint or once solved.
  * @param onFailure comes first, unless this attempt has already had a hint about that failure
- * @throws KataError `content-broken`
  */
 export function takeHints(
   ctx: Context,
@@ -30,7 +28,6 @@ export function takeHints(
 ): TakenHints {
   const texts = parseStatement(readFileSync(paths.statement, "utf8")).hints;
   const total = texts.length;
-  if (total === 0) throw new KataError("content-broken", { slug, why: "it has no hints" });
   const hints = texts.map((text, index) => ({ number: index + 1, text }));
   const { hintLevel, isSolved, grades, isBegun, isUnlocked, failureHints } =
     readRecords(ctx).of(slug);

@@ -1,6 +1,6 @@
 import { loadKata, type Mistake } from "../../../../../graders/katas/index.ts";
 import { EXIT, type ExitCode } from "../../../../../graders/model/index.ts";
-import { currentSlug } from "../../../../../graders/records/index.ts";
+import { currentSlug, readRecords } from "../../../../../graders/records/index.ts";
 import type { CliContext } from "../../../../context.ts";
 import { mistakeJson, mistakeText } from "../../../../ui/grade/mistake-text.ts";
 import { renderMarkdown } from "../../../../ui/text/markdown.ts";
@@ -10,7 +10,8 @@ import { printInPages } from "../../../io/pager.ts";
 import { readKey } from "../../../io/read-key.ts";
 import type { ArgsOf } from "../../args-of.ts";
 import type { REVIEW } from "../usage.ts";
-import { designsText } from "./review-text.ts";
+import { designsText, numberedSection } from "./review-text.ts";
+import { printStudentsReview } from "./students-review.ts";
 
 /**
  * Compares an attempt with our designs, then shows mistakes, notes, hints and follow-up questions.
@@ -18,6 +19,11 @@ import { designsText } from "./review-text.ts";
 export async function run(ctx: CliContext, args: ArgsOf<typeof REVIEW>): Promise<ExitCode> {
   const slug = args.slug ?? (await currentSlug(ctx, "review", { mayGuess: false }));
   const kata = loadKata(ctx, slug);
+  const isStudentsCopy = kata.pack?.isForStudents === true && args.mistakes !== true;
+  if (isStudentsCopy && readRecords(ctx).of(kata.slug).isUnlocked) {
+    printStudentsReview(ctx, kata, args.json === true);
+    return EXIT.ok;
+  }
   openSolution(ctx, kata, { givesUp: args.giveUp === true });
   const {
     comparison,
@@ -46,12 +52,13 @@ export async function run(ctx: CliContext, args: ArgsOf<typeof REVIEW>): Promise
   const comparisonText = `${designsText(comparison, slug, ctx)}\n`;
   const sections = [
     ...(near === "" ? [comparisonText + allMistakes] : [comparisonText, near + allMistakes]),
-    `${renderMarkdown(notes, ctx)}\n`,
-    `${renderMarkdown(asMarkdown("Hints", hints), ctx)}\n`,
+    ...[notes, numberedSection("Hints", hints)]
+      .filter((markdown) => markdown !== "")
+      .map((markdown) => `${renderMarkdown(markdown, ctx)}\n`),
   ];
   const isInteractive = ctx.isTty && process.stdin.isTTY;
   if (!isInteractive) {
-    const questions = renderMarkdown(asMarkdown("Follow-up questions", followUps), ctx);
+    const questions = renderMarkdown(numberedSection("Follow-up questions", followUps), ctx);
     ctx.stdout.write(sections.join("") + questions);
   }
   const isAnswered =
@@ -66,13 +73,9 @@ function mistakesText(heading: string, mistakes: readonly Mistake[], ctx: CliCon
   return [renderMarkdown(`## ${heading}`, ctx), ...entries].join("\n");
 }
 
-function asMarkdown(heading: string, items: readonly string[]): string {
-  const numbered = items.map((item, index) => `**${index + 1} of ${items.length}**\n\n${item}`);
-  return `## ${heading}\n\n${numbered.join("\n\n")}\n`;
-}
-
 /** Asks the questions one by one. False if the user quits. */
 async function askFollowUps(ctx: CliContext, questions: readonly string[]): Promise<boolean> {
+  if (questions.length === 0) return true;
   ctx.stdout.write(renderMarkdown("## Follow-up questions", ctx));
   for (const [index, question] of questions.entries()) {
     const number = `**${index + 1} of ${questions.length}**`;

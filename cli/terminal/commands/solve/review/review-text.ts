@@ -100,3 +100,9 @@ function cellsOf(budget: BudgetResult): [string, string, string] | undefined {
   }
   return undefined;
 }
+
+/** A section of Markdown with numbered items, or "" if there are none. */
+export function numberedSection(heading: string, items: readonly string[]): string {
+  const numbered = items.map((item, index) => `**${index + 1} of ${items.length}**\n\n${item}`);
+  return items.length === 0 ? "" : `## ${heading}\n\n${numbered.join("\n\n")}\n`;
+}
