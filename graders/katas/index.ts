@@ -37,7 +37,8 @@ export { readRound } from "./catalog/read-round.ts";
 export { refuseOversized } from "./catalog/refuse-oversized.ts";
 export { fullStatement, rulesOf, taskOf, withoutPageLinks } from "./catalog/statement-text.ts";
 export { declarationsOf, parseStatement } from "./catalog/statement.ts";
-export { formatManifest } from "./catalog/write-manifest.ts";
+export { valueExports } from "./catalog/stub-exports.ts";
+export { formatManifest, writeManifest } from "./catalog/write-manifest.ts";
 
 export { meanCost } from "./grading/grade/add-costs.ts";
 export { debugPlan } from "./grading/grade/debug-plan.ts";
@@ -80,6 +81,7 @@ export { addMistake } from "./verify/authoring/add-mistake.ts";
 export { rebaseMistakes } from "./verify/authoring/rebase-mistakes.ts";
 export { releasedCheckId } from "./verify/check-ids.ts";
 export { contentHash, isProven, recordProof } from "./verify/content-hash.ts";
+export { hurtsStudents } from "./verify/harm.ts";
 export { type HuntableWrong, huntableWrongs } from "./verify/hunt/huntable-wrongs.ts";
 export { shortestKill } from "./verify/hunt/shortest-kill.ts";
 export { type HuntResult, tryHunt } from "./verify/hunt/try-hunt.ts";
@@ -107,9 +109,11 @@ export {
 } from "./verify/verdicts/carry-scores.ts";
 export { recordVerdicts } from "./verify/verdicts/verdict-file.ts";
 export {
+  cacheAdvice,
   cacheVerification,
   isClean,
   isProof,
+  readAdvice,
   readVerification,
   verificationKey,
 } from "./verify/verification-cache.ts";

@@ -8,7 +8,7 @@ export type { Context, Output } from "./context.ts";
 export { ERRORS } from "./error-table.ts";
 export { decimals } from "./decimals.ts";
 export { EXIT, type ExitCode } from "./exit-code.ts";
-export type { Finding } from "./finding.ts";
+export { type Finding, lineOf } from "./finding.ts";
 export type { BudgetResult, GradeReport, PropertyResult } from "./grade-report.ts";
 export { isFromBrowser } from "./in-browser.ts";
 export { formatLimit, MAX_BYTES, MAX_COUNT } from "./input-limits.ts";

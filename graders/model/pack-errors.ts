@@ -54,8 +54,8 @@ export const PACK_ERRORS = {
   },
   "pack-unproven": {
     exit: EXIT.brokenContent,
-    title: "{slug} cannot be used, because it fails its own checks: {finding}",
-    hint: "See all findings: kata author verify {slug}{report}",
+    title: "{slug} is not ready for students: {findings}",
+    hint: "{next}",
   },
   "pack-faulty": {
     exit: EXIT.brokenContent,

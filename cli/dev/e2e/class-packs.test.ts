@@ -169,7 +169,10 @@ test("a timing that fails on this machine does not refuse a pack", async () => {
   const face = { verify: async () => [{ result, isCached: false }] } as unknown as Face;
   const packs = resolvePacks({ cwd: pack, stderr: process.stderr }, [pack]);
   const ctx = { ...createContext(process), cwd: pack, packs };
-  await proveForUse(ctx, face, slug, readPack(pack, pack), true);
+  await proveForUse(ctx, face, slug, readPack(pack, pack), {
+    needsPython: true,
+    isForOthers: true,
+  });
   const { code, stderr } = await runCli(pack, ["pack", "build", "--for", "students"]);
   expect({ code, stderr }).toEqual({ code: 0, stderr: expect.stringContaining("not confirmed") });
 });

@@ -45,9 +45,7 @@ test("every command in a new pack's README works as it is written", async () => 
       skipProof(cwd, place.pack);
       const { code, stdout, stderr } = await runCli(cwd, args);
       expect(code, `${line}\n${stdout}${stderr}`).toBe(0);
-      // The new kata is a draft, and nothing else may be reported as unused.
-      for (const [, path] of stderr.matchAll(/^ {2}(\S+)$/gm))
-        expect(path).toBe("katas/basics/my-kata/");
+      expect(stderr).not.toContain("kata does not use");
     }
   }
   expect((await runCli(place.pack, ["--pack", STUDENTS_COPY, "pack"])).stdout).toMatch(

@@ -13,7 +13,7 @@ interface ProofOptions {
 }
 
 /**
- * Requires a pack's kata to pass `kata author verify`, now or earlier with the same content.
+ * Requires a pack's kata to have no finding that would hurt a student, now or earlier with the same content.
  * Built-in katas were verified before release. An author who tries a file in their own pack skips
  * verification.
  * @throws KataError `pack-unproven` on findings, `interrupted`, or the error of a broken kata
@@ -30,5 +30,5 @@ export async function requireProof(
   const { proveForUse, screenForUse } = await import("../packs/prove-for-use.ts");
   if (isTrial && isOwnPack(ctx, pack)) return await screenForUse(ctx, slug);
   const needsPython = isForOthers || (language ?? currentLanguage(ctx, kata)) === "python";
-  await proveForUse(ctx, face, slug, pack, needsPython);
+  await proveForUse(ctx, face, slug, pack, { needsPython, isForOthers });
 }

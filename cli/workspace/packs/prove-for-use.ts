@@ -1,55 +1,92 @@
-import { isProof, loadKata, requireAllowedApis } from "../../../graders/katas/index.ts";
-import { KataError, type Pack } from "../../../graders/model/index.ts";
+import {
+  cacheAdvice,
+  hurtsStudents,
+  isProof,
+  loadKata,
+  readAdvice,
+  requireAllowedApis,
+} from "../../../graders/katas/index.ts";
+import { type Finding, type Kata, KataError, type Pack } from "../../../graders/model/index.ts";
 import { isOwnPack } from "../../../graders/records/index.ts";
 import type { CliContext } from "../../context.ts";
 import type { Face } from "../face.ts";
-import { isUsable, languageToProve, markUsable, proveKatas } from "./prove-katas.ts";
 import { requireAccepted } from "./accept-fingerprint.ts";
+import { isFullyVerified, languageToProve, proofFolder, proveKatas } from "./prove-katas.ts";
+
+/** What verification says about a pack's kata, by the bar for packs. */
+export interface Fitness {
+  /** The findings that would hurt a student. */
+  readonly harms: readonly Finding[];
+  /** All other findings, and the timings that were not confirmed. */
+  readonly advice: readonly Finding[];
+  /** False if the machine was too busy to run the reference. */
+  readonly hasRun: boolean;
+}
+
+/** Checks that find broken wrong answers and alternatives, which a review or a hunt would show. */
+const BROKEN_ANSWERS: ReadonlySet<string> = new Set(["types", "edits-fit"]);
 
 /**
- * The only timing check that can block a kata: its reference does not finish even on an idle
- * machine.
- */
-const REFERENCE = "reference-passes";
-/** Only a scaling round reads these texts, and it reports a file that it cannot read. */
-const ROUND_GUIDE = "round-guide";
-
-/**
- * Verifies a pack's kata before its first use. A slow spec or a noisy machine does not block it.
+ * Verifies a pack's kata, unless that was done before with the same files and engine.
  * @param needsPython false leaves out the Python port, whose faults must not cost the kata itself
+ */
+export async function checkFitness(
+  ctx: CliContext,
+  face: Face,
+  kata: Kata,
+  needsPython: boolean,
+): Promise<Fitness> {
+  const folder = proofFolder(ctx, kata);
+  const language = languageToProve(kata, needsPython);
+  for (const known of new Set([languageToProve(kata), language])) {
+    const advice = isFullyVerified(ctx, kata, known) ? [] : readAdvice(folder, kata, known);
+    if (advice !== undefined) return { harms: [], advice, hasRun: true };
+  }
+  const [proof] = await face.verify(kata.slug, (signal, progress) =>
+    proveKatas(ctx, [kata], { signal, progress, language }),
+  );
+  if (proof === undefined || isProof(proof.result))
+    return { harms: [], advice: [], hasRun: proof !== undefined };
+  const { findings, notMeasured } = proof.result;
+  const harms = findings.filter(hurtsStudents);
+  const advice = [...findings.filter((it) => !hurtsStudents(it)), ...notMeasured];
+  // Verification stops when the reference or the bench times out, so it must run again at the next use.
+  const hasRun = !notMeasured.some(({ check }) =>
+    ["reference-passes", "bench-loads"].includes(check),
+  );
+  if (harms.length === 0 && hasRun) cacheAdvice(folder, kata, language, advice);
+  return { harms, advice, hasRun };
+}
+
+/**
+ * Verifies a pack's kata before its first use. Only what would hurt a student blocks it.
+ * @param isForOthers the user grades or publishes the kata, and does not study its answers
+ * @throws KataError `pack-unproven`, or as `requireAccepted`
  */
 export async function proveForUse(
   ctx: CliContext,
   face: Face,
   slug: string,
   pack: Pack,
-  needsPython: boolean,
+  { needsPython, isForOthers }: { readonly needsPython: boolean; readonly isForOthers: boolean },
 ): Promise<void> {
   const kata = loadKata(ctx, slug);
   if (pack.isForStudents) {
     await requireAccepted(ctx, face, pack);
     return await requireAllowedApis(kata);
   }
-  const language = languageToProve(kata, needsPython);
-  if (isUsable(ctx, kata) || isUsable(ctx, kata, language)) return;
-  const [proof] = await face.verify(slug, (signal, progress) =>
-    proveKatas(ctx, [kata], { signal, progress, language }),
-  );
-  if (proof === undefined || isProof(proof.result)) return;
-  const findings = proof.result.findings.filter(
-    ({ check, timing }) => (timing === undefined && check !== ROUND_GUIDE) || check === REFERENCE,
-  );
+  const { harms, advice } = await checkFitness(ctx, face, kata, needsPython);
+  const broken = isForOthers ? [] : advice.filter(({ check }) => BROKEN_ANSWERS.has(check));
+  const findings = [...harms, ...broken];
   const [first] = findings;
-  if (first === undefined) {
-    // Verification stops when the reference times out, so it must run again at the next use.
-    const stoppedEarly = proof.result.notMeasured.some(({ check }) => check === REFERENCE);
-    if (!stoppedEarly) markUsable(ctx, kata, proof.result, language);
-    return;
-  }
+  if (first === undefined) return;
   const count = findings.length === 1 ? "1 finding" : `${findings.length} findings, first`;
-  const finding = `${count}: ${first.message}`;
   const report = isOwnPack(ctx, pack) ? "" : `. Then tell the author of the pack: ${pack.author}`;
-  throw new KataError("pack-unproven", { slug, finding, report });
+  throw new KataError("pack-unproven", {
+    slug,
+    findings: `${count}: ${first.message}`,
+    next: `See all findings: kata author verify ${slug}${report}`,
+  });
 }
 
 /** The only check on a kata that is not verified here: its code uses no forbidden APIs. */

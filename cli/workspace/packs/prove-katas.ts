@@ -86,46 +86,13 @@ export function languageToProve({ paths }: Kata, needsPython = true): Language |
   return needsPython && offersPython(paths) ? undefined : "typescript";
 }
 
-/** Whether this exact kata and engine have already been verified, or marked as usable. */
-export function isUsable(ctx: CliContext, kata: Kata, language = languageToProve(kata)): boolean {
-  return (
-    isFullyVerified(ctx, kata, language) || hasCachedResult(ctx, kata, usableKey(kata, language))
-  );
-}
-
 /** Whether every check passed, including the timing-dependent ones. */
-export function isFullyVerified(
-  ctx: CliContext,
-  kata: Kata,
-  language = languageToProve(kata),
-): boolean {
-  return hasCachedResult(ctx, kata, verificationKey(kata, language));
-}
-
-function hasCachedResult(ctx: CliContext, kata: Kata, key: string): boolean {
+export function isFullyVerified(ctx: CliContext, kata: Kata, language?: Language): boolean {
+  const key = verificationKey(kata, language);
   return readVerification(proofFolder(ctx, kata), kata, {}, key) !== undefined;
 }
 
-/** Records that a kata is usable despite findings that its author should fix. */
-export function markUsable(
-  ctx: CliContext,
-  kata: Kata,
-  result: Verification,
-  language: Language | undefined,
-): void {
-  cacheVerification(proofFolder(ctx, kata), usableKey(kata, language), {
-    ...result,
-    findings: [],
-    notMeasured: [],
-  });
-}
-
-/** Differs from a proof's key, so that `kata author verify` still checks the kata. */
-function usableKey(kata: Kata, language: Language | undefined): string {
-  return `${verificationKey(kata, language)} for use`;
-}
-
 /** Proofs are cached next to the katas, except for packs, whose own files cannot be trusted. */
-function proofFolder({ cwd }: CliContext, { root, pack }: Kata): string {
+export function proofFolder({ cwd }: CliContext, { root, pack }: Kata): string {
   return pack === undefined ? root : findWorkspace(cwd);
 }

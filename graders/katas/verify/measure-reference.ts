@@ -1,3 +1,4 @@
+import { existsSync } from "node:fs";
 import type { ReferenceCosts } from "../../model/coach-proof.ts";
 import { KataError } from "../../model/kata-error.ts";
 import type { Kata } from "../../model/kata.ts";
@@ -19,7 +20,7 @@ export async function measureReference(
 ): Promise<ReferenceCosts> {
   const { slug } = kata;
   const { reference } = inLanguage(kata, language).paths;
-  if (kata.manifest.kind === "system") return {};
+  if (kata.manifest.kind === "system" || !existsSync(kata.paths.bench)) return {};
   const measure = async (
     measures: "time" | "memory",
     figures: ReferenceCosts,

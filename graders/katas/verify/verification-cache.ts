@@ -1,9 +1,11 @@
 import { createHash } from "node:crypto";
 import { existsSync, readFileSync } from "node:fs";
+import { shortHash } from "../catalog/hash/short-hash.ts";
 import { specHash } from "../catalog/hash/spec-hash.ts";
 import { verificationCacheFile } from "../catalog/paths.ts";
 import { hasPythonPort, pythonPaths } from "../catalog/python-paths.ts";
 import { replaceFile } from "../../files/replace-file.ts";
+import type { Finding } from "../../model/finding.ts";
 import type { Kata } from "../../model/kata.ts";
 import type { Language } from "../../model/language.ts";
 import { isStaticCheckEnabled } from "../grading/run/sandbox.ts";
@@ -78,6 +80,45 @@ export function cacheVerification(folder: string, key: string, verification: Ver
   } catch {
     // A read-only collection is not cached.
   }
+}
+
+/** Records that a pack's kata, as it is now, has no findings but these, which do not hurt students. */
+export function cacheAdvice(
+  folder: string,
+  kata: Kata,
+  language: Language | undefined,
+  advice: readonly Finding[],
+): void {
+  try {
+    const key = adviceKey(kata, language);
+    replaceFile(adviceFile(folder, kata, language), JSON.stringify({ key, advice }));
+  } catch {
+    // In a read-only folder, the kata is verified at every use.
+  }
+}
+
+/** What `cacheAdvice` recorded for exactly this kata and this engine, if anything. */
+export function readAdvice(
+  folder: string,
+  kata: Kata,
+  language: Language | undefined,
+): readonly Finding[] | undefined {
+  try {
+    const text = readFileSync(adviceFile(folder, kata, language), "utf8");
+    const cached = JSON.parse(text) as { key: string; advice: Finding[] };
+    return cached.key === adviceKey(kata, language) ? cached.advice : undefined;
+  } catch {
+    return undefined; // Never written, or corrupt.
+  }
+}
+
+/** A verification's key does not cover prose, so the findings in it are added. */
+function adviceKey(kata: Kata, language: Language | undefined): string {
+  return shortHash([verificationKey(kata, language), JSON.stringify(checkFiles(kata))]);
+}
+
+function adviceFile(folder: string, { slug }: Kata, language: Language | undefined): string {
+  return verificationCacheFile(folder, `${slug}.advice.${language ?? "all"}`);
 }
 
 /** Whether every check that ran has passed. */

@@ -3,11 +3,14 @@ import { pathFrom, shellWord } from "../../../../graders/files/index.ts";
 import { openPack, readPack, requireSolutions } from "../../../../graders/katas/index.ts";
 import { KataError, type Pack } from "../../../../graders/model/index.ts";
 import type { CliContext } from "../../../context.ts";
+import { finishKata } from "../../../workspace/packs/authoring/finish-kata.ts";
+import { isUnwritten } from "../../../workspace/packs/authoring/kata-templates.ts";
 import { readableAnswersText } from "../../../workspace/packs/contents/contents-text.ts";
 import {
   countContents,
   describeContents,
   type PackContents,
+  readPackContents,
 } from "../../../workspace/packs/contents/pack-contents.ts";
 import { inspectPack } from "../../../workspace/packs/inspect-pack.ts";
 import { buildForStudents } from "../../dialogues/packs/build-for-students.ts";
@@ -24,6 +27,7 @@ export async function buildPack(ctx: CliContext, args: ArgsOf<typeof PACK>): Pro
   const pack = packToBuild(ctx, args.name);
   const { namespace, root } = pack;
   requireSolutions({ slug: namespace, pack });
+  await finishKatas(ctx, pack);
   const inspected = inspectPack(ctx, pack);
   const { contents, notes } = chooseContents(inspected, ctx.cwd);
   const dir = resolve(ctx.cwd, args.out ?? `${namespace}-for-students`);
@@ -54,6 +58,20 @@ export async function buildPack(ctx: CliContext, args: ArgsOf<typeof PACK>): Pro
     `Hand out that folder. Students put it into their own practice folder, and run this there:\n  ${command}\n`,
   ];
   ctx.stdout.write(paragraphs.filter((text) => text !== "").join("\n"));
+}
+
+/** Clears away what is left of the examples in the author's katas, and says what has changed. */
+async function finishKatas(ctx: CliContext, pack: Pack): Promise<void> {
+  for (const kata of readPackContents(pack).katas.filter((it) => !isUnwritten(it))) {
+    const { deleted, updated } = await finishKata(kata);
+    const list = (files: readonly string[]): string =>
+      files.map((file) => `  ${pathFrom(ctx.cwd, file)}\n`).join("");
+    if (deleted.length > 0)
+      ctx.stderr.write(
+        `Deleted the example's unchanged files, which do not fit ${kata.slug}:\n${list(deleted)}`,
+      );
+    if (updated.length > 0) ctx.stderr.write(`Updated the generated parts of:\n${list(updated)}`);
+  }
 }
 
 function namesText({ katas, designTasks }: PackContents): string {

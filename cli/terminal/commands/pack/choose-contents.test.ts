@@ -1,5 +1,5 @@
 import { readFileSync, rmSync, writeFileSync } from "node:fs";
-import { join } from "node:path";
+import { basename, dirname, join } from "node:path";
 import { afterAll, expect, test } from "vitest";
 import {
   makeScratchFolder,
@@ -8,7 +8,12 @@ import {
 import { readPack } from "../../../../graders/katas/catalog/packs/read-pack.ts";
 import { resolvePacks } from "../../../../graders/records/packs/resolve-packs.ts";
 import { createContext } from "../../../context.ts";
-import { cleanVerification } from "../../../dev/e2e/skip-proof.ts";
+import { RANGE_SET, RANGE_SET_SOLUTION } from "../../../dev/e2e/range-set.ts";
+import { filesUnder } from "../../../../graders/files/files-under.ts";
+import { findTemplateText } from "../../../workspace/packs/authoring/find-template-text.ts";
+import { finishKata } from "../../../workspace/packs/authoring/finish-kata.ts";
+import { EXAMPLE_MARK } from "../../../workspace/packs/authoring/kata-templates.ts";
+import { cleanVerification, skipProof } from "../../../dev/e2e/skip-proof.ts";
 import type { Face } from "../../../workspace/face.ts";
 import { runCommandLine } from "../../../run-command-line.ts";
 import {
@@ -35,58 +40,110 @@ async function kata(cwd: string, line: string, isTty = false) {
   return { code: await runCommandLine(ctx, line.split(" ")), text };
 }
 
-/** A new pack with the draft range-set. */
-async function coachesPack(name: string, chapter = "basics") {
+/** A new pack with the example of `kata author new`, named range-set. */
+async function coachesPack(name: string, chapter = "basics", kind = "data-structure") {
   await kata(home, `pack new ${name} --author Ada`);
   const dir = join(home, name);
-  await kata(dir, `author new range-set --chapter ${chapter}`);
-  const edit = (path: string, from: string, to: string) =>
-    writeFileSync(join(dir, path), readFileSync(join(dir, path), "utf8").replace(from, to));
+  await kata(dir, `author new range-set --chapter ${chapter} --kind ${kind}`);
+  const read = (path: string) => readFileSync(join(dir, path), "utf8");
+  const write = (path: string, text: string) => writeFileSync(join(dir, path), text);
   return {
     dir,
-    edit,
-    publish: () => edit(`katas/${chapter}/range-set/kata.json`, "draft", "stable"),
+    read,
+    write,
+    edit: (path: string, from: string, to: string) => write(path, read(path).replace(from, to)),
+    writeOwnKata: () => Object.entries(RANGE_SET).forEach(([path, text]) => write(path, text)),
     deleteExample() {
       for (const tree of ["katas", "solutions", "spec"])
         rmSync(join(dir, tree, "basics/high-water-mark"), { recursive: true });
     },
     choose: () => chooseContents(readPackContents(readPack(dir, dir)), dir),
+    build() {
+      skipProof(dir, dir);
+      return kata(dir, "pack build --for students");
+    },
   };
 }
 
-test.each(["basics", "ranges"])(
-  "a build refuses while the only own kata is a draft in %s",
-  async (chapter) => {
-    const pack = await coachesPack(`draft-${chapter}`, chapter);
-    const { code, text } = await kata(pack.dir, "pack build --for students");
-    expect(code).toBe(2);
-    expect(text).toContain("range-set is still a draft, so students would get only the example");
-    expect(text).toContain(join("katas", chapter, "range-set/kata.json"));
-    pack.deleteExample();
-    expect(pack.choose).toThrow("range-set is still a draft.");
-  },
-);
+const STATEMENT = "katas/basics/range-set/README.md";
+const slugsOf = ({ contents }: ReturnType<typeof chooseContents>) =>
+  contents.katas.map(({ slug }) => slug);
 
-test("a lesson is handed out while its chapter's kata is still a draft", async () => {
+test("as in 0.6.0, a build exits with 0 if only the example is ready, and with 2 if nothing is", async () => {
+  const pack = await coachesPack("early");
+  // Without a budget, nothing is timed.
+  rmSync(join(pack.dir, "spec/basics/high-water-mark/high-water-mark.bench.ts"));
+  pack.edit("katas/basics/range-set/kata.json", "stable", "draft");
+  const withExample = await pack.build();
+  expect(withExample.code, withExample.text).toBe(0);
+  expect(withExample.text).toMatch(/its only kata is the example[^]*range-set is a draft/);
+  pack.deleteExample();
+  expect(await pack.build()).toMatchObject({ code: 0, text: expect.stringContaining("1 lesson") });
+  for (const name of ["README.md", "cards.yaml"]) rmSync(join(pack.dir, "katas/basics", name));
+  expect(await pack.build()).toMatchObject({ code: 2, text: expect.stringContaining('"stable"') });
+});
+
+test("a new kata replaces the pack's example once it is written, unless it is a draft", async () => {
+  const pack = await coachesPack("gym");
+  expect(slugsOf(pack.choose())).toEqual(["gym/high-water-mark"]);
+  pack.writeOwnKata();
+  expect(slugsOf(pack.choose())).toEqual(["gym/range-set"]);
+  expect(pack.choose().contents.lessonsAndCards).toMatchObject({ files: [], warnings: [] });
+  pack.edit("katas/basics/README.md", "Small parts", "Ranges, and other parts");
+  expect(countContents(pack.choose().contents)).toMatchObject({ lessons: 1, cards: 0 });
+  pack.edit("katas/basics/range-set/kata.json", "stable", "draft");
+  expect(slugsOf(pack.choose())).toEqual(["gym/high-water-mark"]);
+});
+
+test("the examples in a pack of an earlier release, which have no mark, are still handed out", async () => {
+  const pack = await coachesPack("unmarked");
+  for (const name of ["high-water-mark", "range-set"])
+    pack.edit(`spec/basics/${name}/${name}.spec.ts`, EXAMPLE_MARK, "");
+  expect(slugsOf(pack.choose())).toHaveLength(2);
+  for (const each of pack.choose().contents.katas) {
+    expect(findTemplateText(each)).toEqual([]);
+    expect(await finishKata(each)).toEqual({ deleted: [], updated: [] });
+  }
+});
+
+test("a lesson is handed out while its chapter's kata is not written", async () => {
   const pack = await coachesPack("lesson", "ranges");
   pack.deleteExample();
-  pack.edit("katas/ranges/README.md", "asks about.", "asks about.\n\n## Merging\n\nSort first.");
   expect(countContents(pack.choose().contents)).toMatchObject({ katas: 0, lessons: 1 });
 });
 
-test("a build points out the example, and drops its lesson and cards once it is deleted", async () => {
-  const pack = await coachesPack("gym");
-  pack.publish();
-  expect(await kata(pack.dir, "author where range-set")).toMatchObject({ code: 0 });
-  expect(pack.choose().notes).toEqual([expect.stringContaining("high-water-mark is the example")]);
-  pack.deleteExample();
-  const { contents } = pack.choose();
-  expect(countContents(contents)).toMatchObject({ katas: 1, lessons: 0, cards: 0 });
-  expect(contents.lessonsAndCards).toMatchObject({ files: [], warnings: [] });
-  expect(readFileSync(join(pack.dir, "README.md"), "utf8")).not.toContain("high-water-mark");
-  pack.edit("katas/basics/README.md", "Small parts", "Ranges, and other parts");
-  expect(countContents(pack.choose().contents)).toMatchObject({ lessons: 1, cards: 0 });
-  expect((await kata(pack.dir, "--pack . show gym/basics")).text).toContain("gym/range-set");
+test.for(["data-structure", "codec", "async", "simulation", "system"])(
+  "a build deletes the unchanged files of the %s example, and refuses its hints",
+  async (kind) => {
+    const pack = await coachesPack(`from-${kind}`, "basics", kind);
+    const hints = /## Hints[^]*?(?=## Follow)/.exec(pack.read(STATEMENT))?.[0] ?? "";
+    pack.writeOwnKata();
+    pack.write(STATEMENT, `${pack.read(STATEMENT)}\n${hints.replaceAll(" the ", "\nthe ")}`);
+    const { code, text } = await pack.build();
+    expect(code).toBe(4);
+    expect(text).toMatch(/README.md:\d+: text of the example/);
+    const files = filesUnder(pack.dir).filter((file) => /range-set/.test(dirname(file)));
+    expect(files.map((file) => basename(file)).toSorted()).toEqual([
+      "README.md",
+      "kata.json",
+      "range-set.spec.ts",
+      "solution.ts",
+      "stub.ts",
+    ]);
+    expect(pack.read("katas/basics/range-set/kata.json")).not.toMatch(/likes|levels"/);
+  },
+);
+
+test("a build keeps every file that the author has changed, and refuses a solution in the statement", async () => {
+  const pack = await coachesPack("leaky");
+  pack.writeOwnKata();
+  pack.edit("solutions/basics/range-set/NOTES.md", "A quota", "A set");
+  pack.write(STATEMENT, `${pack.read(STATEMENT)}\n\`\`\`ts\n${RANGE_SET_SOLUTION}\`\`\`\n`);
+  expect(await pack.build()).toMatchObject({
+    code: 4,
+    text: expect.stringContaining("holds a solution"),
+  });
+  expect(pack.read("solutions/basics/range-set/NOTES.md")).toContain("A set");
 });
 
 test("author docs empties the table of a chapter whose last kata is gone", async () => {
@@ -103,7 +160,7 @@ test("a coach who gives every option but --plan is asked nothing", async () => {
   await kata(home, "pack new asked --author Ada");
   const options = "--chapter a --title T --kind codec --level beginner --difficulty 1 --minutes 9";
   const run = await kata(join(home, "asked"), `author new quiet ${options}`, true);
-  expect(run).toEqual({ code: 0, text: expect.stringContaining("it is a draft") });
+  expect(run).toEqual({ code: 0, text: expect.stringContaining("pack build --for students") });
 });
 
 test("a build on a machine that is too busy to time the reference exits with 5", async () => {

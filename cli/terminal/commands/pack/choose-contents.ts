@@ -1,15 +1,18 @@
-import { readFileSync } from "node:fs";
 import { relative } from "node:path";
 import { pathFrom, withSlashes } from "../../../../graders/files/index.ts";
-import { chapterPage } from "../../../../graders/katas/index.ts";
 import { type Kata, KataError, nameOf } from "../../../../graders/model/index.ts";
+import { isUnwritten } from "../../../workspace/packs/authoring/kata-templates.ts";
 import {
   EXAMPLE_KATA,
   exampleKata,
   exampleReading,
   withoutExample,
 } from "../../../workspace/packs/contents/example-parts.ts";
-import { isEmpty, type PackContents } from "../../../workspace/packs/contents/pack-contents.ts";
+import {
+  isEmpty,
+  narrowContents,
+  type PackContents,
+} from "../../../workspace/packs/contents/pack-contents.ts";
 
 interface ChosenContents {
   readonly contents: PackContents;
@@ -18,47 +21,58 @@ interface ChosenContents {
 }
 
 /**
- * What students get of a pack. The example's lesson and cards go with the example kata.
- * @throws KataError `pack-not-built` if they would get none of the author's work
+ * What students get of a pack: neither its drafts, nor the katas that are still examples. The example
+ * of `kata pack new` is kept while there is no other kata, and its lesson and cards go with it.
+ * @throws KataError `pack-not-built` if students would get nothing
  */
 export function chooseContents(all: PackContents, cwd: string): ChosenContents {
-  const { pack, drafts } = all;
+  const { pack, drafts, designTasks } = all;
   const example = exampleKata(all);
-  const own = withoutExample(all);
-  const draftFiles = drafts.map(({ paths }) => `\n  ${pathFrom(cwd, paths.manifest)}`).join("");
-  const howToPublish = `To hand out a draft, set "status": "stable" in its file:${draftFiles}`;
-  const lessons = own.lessonsAndCards.lessons.filter(
-    (name) => !drafts.some((draft) => draft.chapter === nameOf(name) && hasBareChapterPage(draft)),
+  const unwritten = all.katas.filter((kata) => kata !== example && isUnwritten(kata));
+  const written = all.katas.filter((kata) => !unwritten.includes(kata));
+  const dropsExample = example !== undefined && isUnwritten(example) && written.length > 1;
+  const katas = dropsExample ? written.filter((kata) => kata !== example) : written;
+  const ready = narrowContents(
+    all,
+    katas,
+    designTasks.map(({ slug }) => slug),
   );
-  const ready = { ...own, lessonsAndCards: { ...own.lessonsAndCards, lessons } };
-  if (drafts.length > 0 && isEmpty(ready)) {
-    const rest = example === undefined ? "" : ", so students would get only the example";
-    const why = `${draftsText(drafts)}${rest}`;
-    throw new KataError("pack-not-built", { namespace: pack.namespace, why, next: howToPublish });
+  const notes = [
+    ...drafts.map(
+      ({ slug, paths }) =>
+        `Not in it: ${nameOf(slug)} is a draft. To hand it out, set "status": "stable" in ${pathFrom(cwd, paths.manifest)}`,
+    ),
+    ...unwritten.map(
+      ({ slug, paths }) =>
+        `Not in it: ${nameOf(slug)} is still the example. Write your own kata, starting with ${pathFrom(cwd, paths.stub)}`,
+    ),
+  ];
+  if (isEmpty(ready) && notes.length > 0) {
+    const why = "none of its katas is ready";
+    throw new KataError("pack-not-built", {
+      namespace: pack.namespace,
+      why,
+      next: notes.join("\n"),
+    });
   }
-  if (example === undefined && isEmpty(own)) {
-    const why = "it has only what is left of the example";
-    const next = "Add a kata: kata author new my-kata";
-    throw new KataError("pack-not-built", { namespace: pack.namespace, why, next });
+  const own = withoutExample(ready);
+  if (example !== undefined && !dropsExample) {
+    const isAlone = own.katas.length + designTasks.length === 0;
+    const note = isAlone
+      ? `Warning: its only kata is the example, ${EXAMPLE_KATA}.`
+      : exampleNote(example);
+    return { contents: ready, notes: [note, ...notes] };
   }
-  const notes = drafts.length > 0 ? [`Not in it: ${draftsText(drafts)}.\n${howToPublish}`] : [];
-  if (example !== undefined) return { contents: all, notes: [...notes, exampleNote(example)] };
   // The lesson and the cards may still fit a kata that was made from the example.
-  if (all.katas.some(({ slug }) => nameOf(slug) === EXAMPLE_KATA)) return { contents: all, notes };
-  const reading = exampleReading(all);
-  if (reading.length > 0)
-    notes.push(`Not in it, since they still have the example's text: ${reading.join(", ")}`);
+  if (katas.some(({ slug }) => nameOf(slug) === EXAMPLE_KATA)) return { contents: ready, notes };
+  if (isEmpty(own))
+    return {
+      contents: ready,
+      notes: ["Warning: it has only what is left of the example.", ...notes],
+    };
+  const leftOut = [...(dropsExample ? [EXAMPLE_KATA] : []), ...exampleReading(all)];
+  if (leftOut.length > 0) notes.push(`Not in it: the pack's example (${leftOut.join(", ")}).`);
   return { contents: own, notes };
-}
-
-/** A page without sections only introduces the chapter's katas, and is no reason to build. */
-function hasBareChapterPage({ root, chapter }: Kata): boolean {
-  return !/^## /m.test(readFileSync(chapterPage(root, chapter), "utf8"));
-}
-
-function draftsText(drafts: readonly Kata[]): string {
-  const names = drafts.map(({ slug }) => nameOf(slug)).join(", ");
-  return `${names} ${drafts.length === 1 ? "is still a draft" : "are still drafts"}`;
 }
 
 function exampleNote({ slug, root, paths }: Kata): string {

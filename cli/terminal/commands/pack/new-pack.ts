@@ -13,6 +13,7 @@ import { PACK_FORMAT } from "../../../../graders/katas/index.ts";
 import { isSlug, KataError } from "../../../../graders/model/index.ts";
 import { refreshTsconfig } from "../../../../graders/records/index.ts";
 import type { CliContext } from "../../../context.ts";
+import { EXAMPLE_MARK } from "../../../workspace/packs/authoring/kata-templates.ts";
 
 interface NewPack {
   readonly author?: string;
@@ -59,9 +60,9 @@ export function newPack(ctx: CliContext, namespace: string, options: NewPack): v
       `Go there:              cd ${shellWord(shown)}`,
       "Add a design problem:  kata --pack . worksheet new pastebin",
       "Add a kata:            kata --pack . author new my-kata",
-      `Verify it all:         kata --pack . author verify ${namespace}`,
       "See it as a student:   kata --pack . open",
       "Hand it out:           kata pack build --for students",
+      `Run all our checks:    kata --pack . author verify ${namespace}`,
       "",
       "Its README.md says where everything goes.",
     ].join("\n")}\n`,
@@ -82,6 +83,7 @@ function templateData(
     author,
     license,
     licenseText: license === "MIT" ? mitText(author) : licensePlaceholder(license, author),
+    exampleMark: EXAMPLE_MARK,
     format: String(PACK_FORMAT),
     verify: `kata --pack . author verify ${namespace}`,
   };

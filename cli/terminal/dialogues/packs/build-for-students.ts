@@ -1,6 +1,5 @@
 import { existsSync, readdirSync, readFileSync, rmSync } from "node:fs";
 import { basename, join, relative } from "node:path";
-import { likeness, shapesIgnoring } from "../../../../graders/class/index.ts";
 import { sharedSources } from "../../../../graders/designs/index.ts";
 import {
   describeFileError,
@@ -17,7 +16,6 @@ import {
   familyFiles,
   findKatas,
   hasPythonPort,
-  inLanguage,
   kataPaths,
   kataTrees,
   measureReference,
@@ -25,19 +23,25 @@ import {
   readCoachProof,
   readPack,
   SHARED_RULES,
+  valueExports,
   writeCoachProof,
 } from "../../../../graders/katas/index.ts";
 import {
+  type Finding,
   type Kata,
   KataError,
   type Language,
-  languageOf,
   nameOf,
   type Pack,
+  plural,
   type ReferenceCosts,
+  withoutControls,
 } from "../../../../graders/model/index.ts";
 import type { CliContext } from "../../../context.ts";
 import type { Face } from "../../../workspace/face.ts";
+import { findLeaks, type Leak } from "../../../workspace/packs/authoring/find-leaks.ts";
+import { findTemplateText } from "../../../workspace/packs/authoring/find-template-text.ts";
+import { findingLine } from "../../../workspace/packs/contents/contents-text.ts";
 import { filesForPractice } from "../../../workspace/packs/contents/design-task-files.ts";
 import {
   describeContents,
@@ -45,12 +49,14 @@ import {
 } from "../../../workspace/packs/contents/pack-contents.ts";
 import { requireSoundParts } from "../../../workspace/packs/inspect-pack.ts";
 import { untilInterrupted } from "../../io/interrupt.ts";
-import { isFullyVerified, isUsable } from "../../../workspace/packs/prove-katas.ts";
-import { requireProof } from "../../../workspace/katas/require-proof.ts";
+import { checkFitness } from "../../../workspace/packs/prove-for-use.ts";
 import { terminalFace } from "../terminal-face.ts";
+import { adviceText } from "./advice-text.ts";
+
+const MAX_LISTED = 30;
 
 /**
- * Verifies a pack, and writes to `dir` only what students need of it.
+ * Checks a pack, prints advice on its katas, and writes to `dir` only what students need of it.
  * @returns the fingerprint of what was written
  * @throws KataError `pack-unproven`, `pack-faulty`, `pack-not-built`, `too-busy`
  */
@@ -70,21 +76,28 @@ export async function buildForStudents(
   await requireSoundParts(ctx, contents, sharedSources([]), "flawless");
   const figures: Record<string, ReferenceCosts> = {};
   const pythonFigures: Record<string, ReferenceCosts> = {};
+  const adviceTexts: string[] = [];
   for (const kata of katas) {
-    await requireProof(ctx, face, kata, { isForOthers: true });
-    if (!isUsable(ctx, kata)) throw new KataError("too-busy");
-    if (!isFullyVerified(ctx, kata))
-      ctx.stderr.write(
-        `Warning: some timings of ${kata.slug} were not confirmed.\n` +
-          `See which: kata --pack ${shellWord(pathFrom(ctx.cwd, pack.root))} author verify ${kata.slug}\n`,
-      );
-    ctx.stderr.write(`Measuring the reference of ${kata.slug}…\n`);
+    const { slug } = kata;
+    const leaks = findLeaks(
+      kata,
+      sharedFiles(kata).filter((file) => !isStray(file, kata)),
+    );
+    const inFiles = [...findTemplateText(kata), ...leaksToRefuse(kata, leaks)];
+    if (inFiles.length > 0) throw unfit(ctx, kata, inFiles);
+    const { harms, advice, hasRun } = await checkFitness(ctx, face, kata, true);
+    if (harms.length > 0) throw unfit(ctx, kata, harms);
+    if (!hasRun) throw new KataError("too-busy");
+    const verify = `kata --pack ${shellWord(pathFrom(ctx.cwd, pack.root))} author verify ${slug}`;
+    adviceTexts.push(adviceText(ctx, kata, advice, verify));
+    warnOfLeaks(ctx, kata, leaks);
+    if (existsSync(kata.paths.bench)) ctx.stderr.write(`Measuring the reference of ${slug}…\n`);
     const measure = (language: Language): Promise<ReferenceCosts> =>
       untilInterrupted((signal) => measureReference(kata, language, signal));
     figures[nameOf(kata.slug)] = await measure("typescript");
     if (hasPythonPort(kata.paths)) pythonFigures[nameOf(kata.slug)] = await measure("python");
-    warnOfLeaks(ctx, kata);
   }
+  ctx.stderr.write(adviceTexts.join(""));
   const files = filesForStudents(contents);
   try {
     for (const tree of [...kataTrees(dir), designTasksDir(dir)])
@@ -153,6 +166,8 @@ function filesForStudents(contents: PackContents): Map<string, string | Buffer> 
     if (existsSync(kata.paths.cards))
       files.set(relative(root, cards), readFileSync(kata.paths.cards));
     for (const file of sharedFiles(kata)) if (!isStray(file, kata)) copy(file);
+    if (!existsSync(kata.paths.examples))
+      files.set(relative(root, kata.paths.examples), starterTests(kata));
     // Equivalent mutants quote the reference, and waivers describe it.
     const { equivalentMutants: _, ...manifest } = kata.manifest;
     files.set(relative(root, kata.paths.manifest), jsonText({ ...manifest, waivers: [] }));
@@ -174,9 +189,17 @@ function sharedFiles({ root, slug, paths }: Kata): string[] {
   return [...own, ...spec, ...familyFiles(paths)];
 }
 
-/** A spec can import only TypeScript. Notes or backups beside it may give the solution away. */
+/** Notes or backups beside a spec or a statement may give the solution away. A spec can import only TypeScript. */
 function isStray(file: string, { paths }: Kata): boolean {
-  return !file.endsWith(".ts") && !isInside(paths.kataDir, file);
+  if (!isInside(paths.kataDir, file)) return !file.endsWith(".ts");
+  const isOurs = Object.values(paths).includes(file);
+  return !isOurs && !isInside(join(paths.kataDir, "python"), file);
+}
+
+/** Gives `kata test` something to run, and the student a file for tests. */
+function starterTests({ paths }: Kata): string {
+  const names = valueExports(readFileSync(paths.stub, "utf8")).join(", ");
+  return render("class/starter.test.ts.hbs", { names });
 }
 
 function packageForStudents({ root, namespace, format }: Pack): string {
@@ -195,35 +218,48 @@ function packageForStudents({ root, namespace, format }: Pack): string {
   });
 }
 
-function warnOfLeaks(ctx: CliContext, kata: Kata): void {
-  const isLike = {
-    typescript: solutionMatcher(kata, "typescript"),
-    python: solutionMatcher(kata, "python"),
-  };
+/** A spec's naive model and a round's starting code may rightly resemble a solution. */
+function leaksToRefuse({ paths }: Kata, leaks: readonly Leak[]): Finding[] {
+  return leaks
+    .filter(({ file, isWhole }) => isWhole && isInside(paths.kataDir, file) && file !== paths.naive)
+    .map(({ file }) => ({
+      check: "leak",
+      file,
+      line: 1,
+      message: "students can read this file, and it holds a solution",
+      fix: "Take the solution out.",
+    }));
+}
+
+function warnOfLeaks(ctx: CliContext, kata: Kata, leaks: readonly Leak[]): void {
   for (const file of sharedFiles(kata)) {
     const name = relative(kata.root, file);
-    if (isStray(file, kata)) {
+    if (isStray(file, kata))
       ctx.stderr.write(
-        `Warning: left out ${name}, which no spec can use and which may give a solution away.\nMove it out of spec/ and build again, so that students have your spec hash.\n`,
+        `Warning: left out ${name}, which kata does not use and which may give a solution away.\n` +
+          (isInside(kata.paths.kataDir, file)
+            ? ""
+            : "Move it out of spec/ and build again, so that students have your spec hash.\n"),
       );
-      continue;
-    }
-    if (!isLike[languageOf(file)](file)) continue;
-    ctx.stderr.write(`Warning: students can read ${name}, and it is much like a solution.\n`);
+    else if (leaks.some((leak) => leak.file === file))
+      ctx.stderr.write(`Warning: students can read ${name}, and it is much like a solution.\n`);
   }
 }
 
-/** Returns a test of whether a file is much like one of the kata's solutions in this language. */
-function solutionMatcher(kata: Kata, language: Language): (file: string) => boolean {
-  const { stub, reference } = inLanguage(kata, language).paths;
-  const shapeOf = shapesIgnoring(readFileSync(stub, "utf8"), language);
-  const read = (file: string): ReturnType<typeof shapeOf> => shapeOf(readFileSync(file, "utf8"));
-  const alternatives = language === "typescript" ? kata.alternatives : [];
-  const solutions = [reference, ...alternatives.map(({ file }) => file)].map(read);
-  return (file) => {
-    const shape = read(file);
-    return solutions.some((solution) => likeness(shape, solution));
-  };
+/** Lists the findings that keep a kata from students, each line of a file once. */
+function unfit(ctx: CliContext, { slug }: Kata, findings: readonly Finding[]): KataError {
+  const distinct = findings.filter(
+    (it) => it === findings.find(({ file, line }) => file === it.file && line === it.line),
+  );
+  const lines = distinct.slice(0, MAX_LISTED).map((it) => findingLine(ctx.cwd, it));
+  if (distinct.length > MAX_LISTED) lines.push(`and ${distinct.length - MAX_LISTED} more`);
+  const count = `${distinct.length} ${plural(distinct.length, "problem")}`;
+  const fixes = [...new Set(distinct.map(({ fix }) => fix))].join(" ");
+  return new KataError("pack-unproven", {
+    slug,
+    findings: withoutControls([count, ...lines].join("\n  ")),
+    next: `${fixes} Then build again.`,
+  });
 }
 
 function jsonText(value: object): string {

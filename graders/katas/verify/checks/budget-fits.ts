@@ -12,7 +12,7 @@ export const budgetFits: EvidenceCheck = {
     const { bench: file } = kata.paths;
     if (!existsSync(file)) return [];
     const source = readFileSync(file, "utf8");
-    return correctSubjects(kata).flatMap(({ name }) =>
+    return correctSubjects(kata).flatMap(({ name, kind }) =>
       (budgets[name] ?? [])
         .filter(({ outcome }) => outcome !== "within")
         .map((budget) => ({
@@ -22,6 +22,7 @@ export const budgetFits: EvidenceCheck = {
           message: `${name} is ${budget.outcome} in ${budget.id}: ${describe(budget)}`,
           fix: "Make it cheaper, or set the limit to what a good design needs.",
           about: budget.id,
+          ...(kind === "reference" && { isHarmful: true }),
           ...timingOf(budget, budgets[name] ?? []),
         })),
     );

@@ -27,13 +27,16 @@ export const examples = {
     const maxTests = Math.max(MAX_TESTS, MIN_TESTS * (kata.manifest.levels?.length ?? 0));
     const form = isPython ? "unittest tests" : "vitest tests that import ./stub.ts";
     const advice = `Write ${MIN_TESTS} to ${maxTests} ${form}, in the order one would build it.`;
-    if (!existsSync(file)) return [finding("is missing", advice)];
+    // Each level names its example tests.
+    if (!existsSync(file))
+      return [harmfulIf(kata.manifest.levels !== undefined, finding("is missing", advice))];
 
     const subjects = [answers.stub, ...correctSubjects(answers)];
     const { tests, problem, reason } = await job(() => runExamples(kata, subjects, signal));
     if (problem !== undefined || reason !== "exited") {
       const why = reason === "exited" ? problem?.split("\n", 1)[0] : reason;
-      return [finding(`the example tests do not finish: ${why}`, "Make them load and return.")];
+      const message = `the example tests do not finish: ${why}`;
+      return [harmfulIf(true, finding(message, "Make them load and return."))];
     }
     const source = readFileSync(file, "utf8");
     const lineOfTest = (name: string): number =>
@@ -59,15 +62,22 @@ export const examples = {
       ...onRight
         .filter(({ failure }) => failure !== undefined)
         .map(({ suite, name, failure }) =>
-          finding(
-            `${suite} fails "${name}": ${failure}`,
-            "Expect only what the rules promise.",
-            lineOfTest(name),
+          harmfulIf(
+            suite === answers.reference.name,
+            finding(
+              `${suite} fails "${name}": ${failure}`,
+              "Expect only what the rules promise.",
+              lineOfTest(name),
+            ),
           ),
         ),
     ];
   },
 };
+
+function harmfulIf(isHarmful: boolean, finding: Finding): Finding {
+  return isHarmful ? { ...finding, isHarmful } : finding;
+}
 
 type Tests = readonly { readonly name: string }[];
 type Missing = [name: string, fix: string];

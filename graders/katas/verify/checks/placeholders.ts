@@ -27,7 +27,16 @@ export const placeholders: FileCheck = {
         const line = lines.findIndex((text) => PLACEHOLDER.test(text)) + 1;
         if (count === 0) return [];
         const message = count === 1 ? "says TODO" : `says TODO in ${count} lines`;
-        return [{ check: "placeholders", file, line, message, fix: "Write what belongs there." }];
+        const finding = {
+          check: "placeholders",
+          file,
+          line,
+          message,
+          fix: "Write what belongs there.",
+        };
+        // In a stub, and so in a statement's code, a TODO may be meant for the student.
+        const prose = file === statement ? lines.join("\n").replaceAll(/```[^]*?```/g, "") : "";
+        return [PLACEHOLDER.test(prose) ? { ...finding, isHarmful: true } : finding];
       });
   },
 };

@@ -12,7 +12,15 @@ export const points: EvidenceCheck = {
     const total = declared.reduce((sum, property) => sum + property.points, 0);
     if (total !== 100) {
       const message = `the points sum to ${total}`;
-      findings.push({ check: "points", file, line: 1, message, fix: "Make them sum to 100." });
+      const fix = "Make them sum to 100.";
+      findings.push({
+        check: "points",
+        file,
+        line: 1,
+        message,
+        fix,
+        ...(total === 0 && { isHarmful: true }),
+      });
     }
     for (const { id } of declared.filter((property) => !source.includes(`"${property.id}"`))) {
       const message = `${id} is not a literal`;

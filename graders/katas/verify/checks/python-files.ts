@@ -27,7 +27,14 @@ function missing({ paths }: Kata): Finding[] {
   const { settings, examples, reference } = pythonPaths(paths);
   return [settings, examples, reference]
     .filter((file) => !existsSync(file))
-    .map((file) => ({ check: "files", file, line: 1, message: "is missing", fix: "Write it." }));
+    .map((file) => ({
+      check: "files",
+      file,
+      line: 1,
+      message: "is missing",
+      fix: "Write it.",
+      isHarmful: true,
+    }));
 }
 
 function outdated(kata: Kata): Finding[] {

@@ -6,6 +6,9 @@ export const stubFails: EvidenceCheck = {
   find({ kata: { stub }, declared, first }) {
     const records = first.get(stub.name)?.records ?? [];
     const held = new Set(records.filter(({ outcome }) => outcome === "held").map(({ id }) => id));
+    const isSolved = declared.every(
+      ({ id, points, polish }) => points === 0 || polish || held.has(id),
+    );
     return declared
       .filter(({ id, points }) => points > 0 && held.has(id))
       .map(({ id }) => ({
@@ -13,8 +16,9 @@ export const stubFails: EvidenceCheck = {
         file: stub.file,
         line: 1,
         message: `the stub passes ${id}`,
-        fix: "Make the property touch the subject before it can hold.",
+        fix: "Let the stub only throw, and make the property check a result of the subject.",
         about: id,
+        ...(isSolved && { isHarmful: true }),
       }));
   },
 };

@@ -14,7 +14,15 @@ export const stub: FileCheck = {
       findings.push({ check: "stub", file, line, message, fix });
     };
     if (valueExports(source).length === 0) {
-      add(1, "exports no value", "Export the class or function that a candidate writes.");
+      const fix = "Export the class or function that a candidate writes.";
+      findings.push({
+        check: "stub",
+        file,
+        line: 1,
+        message: "exports no value",
+        fix,
+        isHarmful: true,
+      });
     }
     if (!source.includes('throw new Error("unimplemented: ')) {
       const fix = 'Let each body be: throw new Error("unimplemented: Name.method")';

@@ -12,32 +12,28 @@ import {
 import {
   catalogEntry,
   chapterPage,
-  declarationsOf,
-  declaredActs,
-  declaredBudgets,
   findKata,
   findKatas,
   generatedPythonFiles,
   loadKataAt,
 } from "../../../../../graders/katas/index.ts";
-import { EXIT, type ExitCode, type Kata } from "../../../../../graders/model/index.ts";
+import { EXIT, type ExitCode } from "../../../../../graders/model/index.ts";
 import { refreshTsconfig } from "../../../../../graders/records/index.ts";
 import type { CliContext } from "../../../../context.ts";
+import {
+  catalogTable,
+  chapterTable,
+  errorTable,
+  replacePart,
+} from "../../../../workspace/packs/authoring/generated-parts.ts";
+import { refreshStatement } from "../../../../workspace/packs/authoring/refresh-statement.ts";
 import { requireEditable } from "../../../../workspace/packs/may-edit.ts";
 import { withPackAround } from "../../../dialogues/packs/pack-around.ts";
 import type { ArgsOf } from "../../args-of.ts";
 import { authoredCollection } from "../authored-collection.ts";
 import type { DOCS } from "../usage.ts";
-import {
-  budgetTable,
-  catalogTable,
-  chapterTable,
-  errorTable,
-  replaceInterface,
-  replacePart,
-} from "./generated-parts.ts";
 import { refreshScaleFigures } from "./scale-figures.ts";
-import { actList, figurePages } from "./system-parts.ts";
+import { figurePages } from "./system-parts.ts";
 
 /** Updates the generated parts of the docs. With --check, only lists the outdated files. */
 export async function run(
@@ -118,16 +114,4 @@ export async function run(
       `Write them: ${pack === undefined ? "npm run docs" : `${command} author docs`}\n`,
     );
   return check === true && stale.length > 0 ? EXIT.failed : EXIT.ok;
-}
-
-/** A statement with its generated parts up to date: the interface, and the table of budgets. */
-async function refreshStatement(page: string, kata: Kata): Promise<string> {
-  const stub = withLf(readFileSync(kata.paths.stub, "utf8"));
-  // An older pack shows the whole stub, and must not go out of date with an upgrade.
-  if (!page.includes("<!-- budgets:begin")) return replaceInterface(page, stub);
-  const table =
-    kata.manifest.kind === "system"
-      ? actList(await declaredActs(kata))
-      : budgetTable(await declaredBudgets(kata));
-  return replacePart(replaceInterface(page, declarationsOf(stub)), "budgets", table);
 }

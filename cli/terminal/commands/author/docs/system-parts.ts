@@ -8,30 +8,18 @@ import {
 } from "../../../../../graders/katas/index.ts";
 import {
   type ActReport,
-  type DeclaredAct,
   formatMeasure,
   type Kata,
   type KataManifest,
   shareOfLimit,
   worstMeasure,
 } from "../../../../../graders/model/index.ts";
-import { markdownTable, replacePart } from "./generated-parts.ts";
-
-const LINE = /\S.{0,104}(?= |$)/g;
+import {
+  markdownTable,
+  replacePart,
+} from "../../../../workspace/packs/authoring/generated-parts.ts";
 
 type Refresh = (page: string) => Promise<string>;
-
-/** The acts of a system with their limits, as a list: a level's statement shows only its own. */
-export function actList(acts: ReadonlyMap<string, DeclaredAct>): string {
-  const items = [...acts].map(([id, { story, limits }]) => {
-    const texts = limits.map(({ label, limit, unit }) => `${label} ${formatMeasure(limit, unit)}`);
-    const lines = [`- **${id}.** ${story}`, `Limits: ${texts.join(", ")}.`].flatMap(
-      (text) => text.match(LINE) ?? [],
-    );
-    return lines.join("\n  ");
-  });
-  return items.join("\n");
-}
 
 /**
  * Refreshes the figures of a system's designs: their costs in kata.json, and the table in NOTES.md.

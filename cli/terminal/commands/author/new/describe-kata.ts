@@ -7,7 +7,11 @@ import type { AuthoredCollection } from "../authored-collection.ts";
 import type { NEW } from "../usage.ts";
 import type { KataAnswers } from "./ask.ts";
 import type { NewKata } from "./kata-files.ts";
-import { isNameTaken, scaffoldOf, type Scaffold } from "./scaffolds.ts";
+import {
+  isNameTaken,
+  scaffoldOf,
+  type Scaffold,
+} from "../../../../workspace/packs/authoring/scaffolds.ts";
 
 const DEFAULTS = {
   level: "intermediate",

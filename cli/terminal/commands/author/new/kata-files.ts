@@ -9,7 +9,12 @@ import {
 } from "../../../../../graders/katas/index.ts";
 import type { Pack } from "../../../../../graders/model/index.ts";
 import { titleFromSlug } from "../../../dialogues/title-from-slug.ts";
-import { answersOf, scaffoldOf, templateOf } from "./scaffolds.ts";
+import { EXAMPLE_MARK } from "../../../../workspace/packs/authoring/kata-templates.ts";
+import {
+  answersOf,
+  scaffoldOf,
+  templateOf,
+} from "../../../../workspace/packs/authoring/scaffolds.ts";
 
 /** The values that the kata templates need. */
 export interface NewKata {
@@ -35,7 +40,17 @@ export function kataFiles(root: string, kata: NewKata, pack?: Pack): ReadonlyMap
   // Older versions read the flat layout, and they require `seeds` in the manifest.
   const isFlat = paths.isFlat ? "true" : "";
   const isBuiltIn = pack === undefined ? "true" : "";
-  const data = { ...names, chapterTitle: titleFromSlug(chapter), stubOfSpec, isFlat, isBuiltIn };
+  // A pack's build leaves out a kata that is still the example, so the kata need not start as a draft.
+  const status = pack === undefined ? "draft" : "stable";
+  const mark = pack === undefined ? "" : `${EXAMPLE_MARK}\n`;
+  const data = {
+    ...names,
+    status,
+    chapterTitle: titleFromSlug(chapter),
+    stubOfSpec,
+    isFlat,
+    isBuiltIn,
+  };
   const scaffold = scaffoldOf(kata.kind);
   const stub = render(templateOf(scaffold, "stub.ts"), data);
   const fill = (name: string): string =>
@@ -55,7 +70,7 @@ export function kataFiles(root: string, kata: NewKata, pack?: Pack): ReadonlyMap
     [paths.stub, stub],
     [paths.statement, fill("README.md")],
     [paths.examples, fill("examples.test.ts")],
-    [paths.spec, fill("spec.ts")],
+    [paths.spec, mark + fill("spec.ts")],
     ...[...answers].map(([name, source]) => [join(paths.solutionDir, name), source] as const),
     ...mistakes,
     ...(kata.kind === "system" ? [] : [[paths.bench, fill("bench.ts")] as const]),

@@ -16,7 +16,17 @@ import { authoredCollection } from "../authored-collection.ts";
 import type { NEW } from "../usage.ts";
 import { describeKata } from "./describe-kata.ts";
 import { kataFiles } from "./kata-files.ts";
-import { scaffoldOf } from "./scaffolds.ts";
+import { scaffoldOf } from "../../../../workspace/packs/authoring/scaffolds.ts";
+
+const BUILT_IN_STEPS = [
+  "3. Replace the other solution, mistakes, example tests, budgets and notes.",
+  "   The example verifies as it is, so verify will not remind you.",
+  '4. Set "status": "stable" in kata.json. Until then, it is a draft that no user gets.',
+];
+const PACK_STEPS = [
+  "The other files are optional: the build deletes those that you leave as they are.",
+  'To keep the kata from students for now, set "status": "draft" in kata.json.',
+];
 
 /** Writes a complete example kata of the chosen kind, and says how to turn it into a new one. */
 export async function run(ctx: CliContext, args: ArgsOf<typeof NEW>): Promise<ExitCode> {
@@ -58,15 +68,15 @@ export async function run(ctx: CliContext, args: ArgsOf<typeof NEW>): Promise<Ex
     [
       "",
       `These files are an example, not your kata yet: ${example}.`,
-      "It verifies as it is, so verify will not remind you to replace it before you publish.",
       ...(isClassUnused ? ["It exports only functions, so --class was not used."] : []),
       "",
-      "1. Write your interface in stub.ts, and your rules in README.md.",
-      "2. Change the spec as its comments say.",
-      "3. Replace the solutions, mistakes, example tests, budgets and notes.",
-      '4. Set "status": "stable" in kata.json. Until then, it is a draft that no student gets.',
+      "1. Write your interface in stub.ts, and your statement in README.md.",
+      "2. Write solution.ts, and change the spec as its comments say.",
+      ...(pack === undefined ? BUILT_IN_STEPS : PACK_STEPS),
       "",
-      `Check each step:              ${command} author verify ${slug} --quick`,
+      pack === undefined
+        ? `Check each step:              ${command} author verify ${slug} --quick`
+        : `Hand it out:                  ${command} pack build --for students`,
       ...(kata.kind === "system"
         ? [`Measure your designs:         ${command} author docs ${slug}`]
         : []),

@@ -1,8 +1,12 @@
 import {
   type CatalogEntry,
+  type DeclaredAct,
   type DeclaredBudget,
   ERRORS,
-} from "../../../../../graders/model/index.ts";
+  formatMeasure,
+} from "../../../../graders/model/index.ts";
+
+const LINE = /\S.{0,104}(?= |$)/g;
 
 /**
  * Replaces the text between `<!-- name:begin … -->` and `<!-- name:end -->`.
@@ -73,6 +77,18 @@ export function budgetTable(budgets: readonly DeclaredBudget[]): string {
     return [`Growth: ${what} (${formatNumber(min)}–${formatNumber(max)})`, `${factor}× reference`];
   });
   return markdownTable(["measured", "limit"], rows);
+}
+
+/** The acts of a system with their limits, as a list: a level's statement shows only its own. */
+export function actList(acts: ReadonlyMap<string, DeclaredAct>): string {
+  const items = [...acts].map(([id, { story, limits }]) => {
+    const texts = limits.map(({ label, limit, unit }) => `${label} ${formatMeasure(limit, unit)}`);
+    const lines = [`- **${id}.** ${story}`, `Limits: ${texts.join(", ")}.`].flatMap(
+      (text) => text.match(LINE) ?? [],
+    );
+    return lines.join("\n  ");
+  });
+  return items.join("\n");
 }
 
 function formatNumber(value: number, digits = 1): string {

@@ -1,6 +1,6 @@
 import { existsSync, readdirSync, readFileSync } from "node:fs";
 import { basename, join } from "node:path";
-import { PACKAGE_ROOT } from "../../../../../graders/files/index.ts";
+import { PACKAGE_ROOT } from "../../../../graders/files/index.ts";
 
 const TEMPLATES = join(PACKAGE_ROOT, "templates");
 
@@ -48,6 +48,8 @@ const BY_KIND: Readonly<Record<string, Scaffold>> = {
     guide: "authoring/specs/systems.md",
   },
 };
+
+export const SCAFFOLDS: readonly Scaffold[] = [...new Set([OBJECT, ...Object.values(BY_KIND)])];
 
 export function scaffoldOf(kind: string): Scaffold {
   return BY_KIND[kind] ?? OBJECT;

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import type { CatalogEntry } from "../../../../../graders/model/kata.ts";
+import type { CatalogEntry } from "../../../../graders/model/kata.ts";
 import { chapterTable, replaceInterface, replacePart } from "./generated-parts.ts";
 
 const entry = (slug: string, difficulty: number, prerequisites: string[] = []): CatalogEntry => ({

@@ -1,0 +1,66 @@
+import { writeFileSync } from "node:fs";
+import { join } from "node:path";
+import { beforeAll, expect, test } from "vitest";
+import { PackFolder } from "./pack-folder.ts";
+import { RANGE_SET, RANGE_SET_SOLUTION } from "./range-set.ts";
+import { runCli } from "./run-cli.ts";
+
+const SLUG = "acme/range-set";
+let place: PackFolder;
+const build = () => runCli(place.pack, ["pack", "build", "--for", "students", "--json"]);
+const student = (line: string) =>
+  place.kata(line.split(" "), { XDG_STATE_HOME: join(place.workspace, "../state") });
+
+beforeAll(async () => {
+  place = await PackFolder.create("acme");
+  await runCli(place.pack, ["author", "new", "range-set"]);
+  for (const [path, text] of Object.entries(RANGE_SET)) place.write(path, text);
+});
+
+test("a kata of four files is handed out with one command, and a student can work on it", async () => {
+  const built = await build();
+  expect(built.code, built.stderr).toBe(0);
+  expect(built.stderr).toMatch(/not fully verified[^]*Add a budget/);
+  const { katas, fingerprint } = JSON.parse(built.stdout);
+  expect(katas).toEqual([SLUG]);
+
+  const unaccepted = await student("pack add ../acme/acme-for-students");
+  expect(unaccepted.code).toBe(0);
+  expect(unaccepted.stdout).not.toMatch(/kata start|kata open/);
+  expect(unaccepted.stdout).not.toContain(fingerprint);
+  const accept = /kata (pack add .*)<.*>/.exec(unaccepted.stdout)?.[1];
+  expect((await student(accept + fingerprint)).stdout).toContain(`kata start ${SLUG}`);
+  expect(await student(`start ${SLUG}`)).toMatchObject({ code: 0 });
+  expect((await student("pack add ../acme/acme-for-students")).stdout).not.toContain("kata start");
+
+  expect(await student(`hint ${SLUG}`)).toMatchObject({ code: 0 });
+  writeFileSync(join(place.workspace, `attempts/${SLUG}/range-set.ts`), RANGE_SET_SOLUTION);
+  expect((await student(`grade ${SLUG}`)).stdout).toContain("Solved, 100/100");
+  expect(await student(`review ${SLUG}`)).toMatchObject({ code: 0, stderr: "" });
+});
+
+test.for([
+  [
+    "the reference fails",
+    "solutions/basics/range-set/solution.ts",
+    "point < b",
+    "point <= b",
+    "covers is violated",
+  ],
+  [
+    "the stub passes",
+    "spec/basics/range-set/range-set.spec.ts",
+    "const set =",
+    "if (ranges) return;\nconst set =",
+    "the stub passes",
+  ],
+] as const)("a build is refused if %s", async ([, path, from, to, why]) => {
+  place.edit(path, from, to);
+  const refused = await build();
+  place.edit(path, to, from);
+  expect(refused.code).toBe(4);
+  expect(JSON.parse(refused.stdout).error).toMatchObject({
+    code: "pack-unproven",
+    message: expect.stringContaining(why),
+  });
+});
