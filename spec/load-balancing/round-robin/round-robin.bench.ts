@@ -4,14 +4,13 @@ import { SeededRandom } from "kata/kit";
 import type * as Stub from "../../../katas/load-balancing/round-robin/stub.ts";
 import { numberedIds } from "../pools/backend-ids.ts";
 
-const PICKS = 20_000;
 const CHANGES = 20;
 const ids = numberedIds(10_000);
 const random = new SeededRandom(1);
 
-function picks(pool: Stub.RoundRobin): () => void {
+function picks(pool: Stub.RoundRobin, count: number): () => void {
   return () => {
-    for (let i = 0; i < PICKS; i += 1) pool.pick();
+    for (let i = 0; i < count; i += 1) pool.pick();
   };
 }
 
@@ -22,7 +21,7 @@ export const bench = defineBench<typeof Stub>("round-robin", {
       rule: 8,
       what: "20,000 picks from 1,000 backends",
       maxRatio: 30,
-      setup: ({ RoundRobin }) => picks(new RoundRobin(ids.slice(0, 1_000))),
+      setup: ({ RoundRobin }) => picks(new RoundRobin(ids.slice(0, 1_000)), 20_000),
     },
   ],
   growth: [
@@ -32,7 +31,8 @@ export const bench = defineBench<typeof Stub>("round-robin", {
       what: "a pick, by number of backends",
       sizes: [100, 1_000, 10_000],
       maxExcess: 0.4,
-      setup: ({ RoundRobin }, size) => picks(new RoundRobin(ids.slice(0, size))),
+      // With more picks, a slow call in Python ends the measurement before the largest size.
+      setup: ({ RoundRobin }, size) => picks(new RoundRobin(ids.slice(0, size)), 4_000),
     },
     {
       id: "change-grows",
