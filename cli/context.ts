@@ -12,6 +12,8 @@ export interface CliContext extends Context {
   /** Columns of the terminal; 80 when there is none. */
   readonly columns: number;
   readonly color: boolean;
+  /** What `stdout` does to the commands in a text, for output that takes another way to the screen. */
+  readonly withHints?: (text: string) => string;
   /** Set in the static site, which reaches no folder of the machine. */
   readonly inBrowser?: true;
 }

@@ -3,7 +3,7 @@
 export { isOversized } from "./catalog/attempt-size.ts";
 export { catalogEntry, findKatas, loadKata, loadKataAt } from "./catalog/catalog.ts";
 export { exampleTestsFor } from "./catalog/example-tests.ts";
-export { familyFiles } from "./catalog/families.ts";
+export { familyFiles, specFiles } from "./catalog/families.ts";
 export { findProperties, type PropertyLocation } from "./catalog/find-properties.ts";
 export { hasFileHash, referenceHash, specHash } from "./catalog/hash/spec-hash.ts";
 export { inLanguage } from "./catalog/in-language.ts";

@@ -64,10 +64,11 @@ const solve = [
   { ...HINT, load: () => import("./solve/hint-command.ts") },
   {
     ...REVIEW,
-    load: ({ solution }) =>
-      solution
-        ? import("./solve/review/solution-command.ts")
-        : import("./solve/review/review-command.ts"),
+    load: ({ solution, spec }) => {
+      if (solution) return import("./solve/review/solution-command.ts");
+      if (spec) return import("./solve/review/spec-command.ts");
+      return import("./solve/review/review-command.ts");
+    },
   },
   { ...SERVE, load: () => import("./solve/serve/serve-command.ts") },
 ] satisfies CommandEntry[];

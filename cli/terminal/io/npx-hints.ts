@@ -20,10 +20,15 @@ export function withNpxHints(
     String.raw`(?<!\bnpx(?: |\n *))${PROGRAM_NAME}(?= (?:--\w|(?:${commands.join("|")})(?![\w-]|'s\b)))`,
     "g",
   );
-  const prefixed = (output: Output): Output => ({
-    write: (text) => output.write(text.replace(command, `${NPX}kata`)),
-  });
-  const stdout = argv.some((word) => VERBATIM.test(word)) ? ctx.stdout : prefixed(ctx.stdout);
+  const withHints = (text: string): string => text.replace(command, `${NPX}kata`);
+  const prefixed = (output: Output): Output => ({ write: (text) => output.write(withHints(text)) });
+  const isVerbatim = argv.some((word) => VERBATIM.test(word));
+  const printing = isVerbatim ? {} : { stdout: prefixed(ctx.stdout), withHints };
   // Text is wrapped before it gets here. Room for the whole prefix would squeeze every table.
-  return { ...ctx, stdout, stderr: prefixed(ctx.stderr), columns: ctx.columns - "npx ".length };
+  return {
+    ...ctx,
+    ...printing,
+    stderr: prefixed(ctx.stderr),
+    columns: ctx.columns - "npx ".length,
+  };
 }

@@ -22,5 +22,6 @@ export function withPackHints(ctx: CliContext): CliContext {
       return result.replace(command, () => `kata --pack ${shellWord(source)}`);
     }, text);
   const stdout: Output = { write: (text) => ctx.stdout.write(withFlag(text)) };
-  return { ...ctx, stdout };
+  const withHints = (text: string): string => ctx.withHints?.(withFlag(text)) ?? withFlag(text);
+  return { ...ctx, stdout, withHints };
 }

@@ -1,21 +1,35 @@
 import { expect, test } from "vitest";
-import { createContext } from "../../context.ts";
-import { pagesOf, printInPages } from "./pager.ts";
+import { pagerFor, runPager } from "./pager.ts";
 
-test("a page ends between paragraphs, before it outgrows the screen", () => {
-  expect(pagesOf("a\nb\n\nc\n\nd\n\n1\n2\n3\n4\n5\n", 80, 4)).toEqual([
-    "a\nb\n\nc",
-    "d",
-    "1\n2\n3\n4\n5",
-  ]);
+const TEXT = "line\n".repeat(24);
+const terminal = (env = {}) => ({ env: { TERM: "xterm", ...env }, isTty: true, columns: 80 });
+
+test("pages only a text that leaves no row for the shell's prompt", () => {
+  expect(pagerFor(TEXT, terminal(), 24)).toBe("less");
+  expect(pagerFor(TEXT, terminal(), 25)).toBeUndefined();
+  expect(pagerFor("x".repeat(80 * 24), terminal(), 24)).toBe("less");
 });
 
-test("waits after each section, and prints no more once the user quits", async () => {
-  const keys = ["return", "q"];
-  let text = "";
-  const ctx = { ...createContext(process), stdout: { write: (more: string) => (text += more) } };
-  expect(await printInPages(ctx, ["first", "second", "third"], async () => keys.shift())).toBe(
-    false,
-  );
-  expect(text).toMatch(/^first\s+Press Enter[^\n]*\s+second\s+Press Enter[^\n]*\s+$/);
+test.each([
+  [{ PAGER: "more -d" }, "more -d"],
+  [{ PAGER: "more", KATA_PAGER: "most" }, "most"],
+  [{ PAGER: "more", TERM: undefined }, "more"],
+  [{ PAGER: "more", KATA_PAGER: "" }, undefined],
+  [{ PAGER: "cat" }, undefined],
+  [{ TERM: undefined }, undefined],
+  [{ TERM: "dumb", PAGER: "more" }, undefined],
+  [{ CI: "true" }, undefined],
+])("with %o, the pager is %s", (env, command) => {
+  expect(pagerFor(TEXT, terminal(env), 24)).toBe(command);
+});
+
+test("never pages into a pipe, or without a keyboard or a size", () => {
+  expect(pagerFor(TEXT, { ...terminal(), isTty: false }, 24)).toBeUndefined();
+  expect(pagerFor(TEXT, terminal(), undefined)).toBeUndefined();
+  expect(pagerFor(TEXT, terminal(), 0)).toBeUndefined();
+});
+
+test("a missing pager is reported, and one that quits without reading is not", async () => {
+  expect(await runPager("less", TEXT, { PATH: import.meta.filename })).toBe(false);
+  expect(await runPager("exit 0", TEXT.repeat(10_000), process.env)).toBe(true);
 });

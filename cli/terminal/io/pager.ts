@@ -1,37 +1,66 @@
+import { spawn, type StdioOptions } from "node:child_process";
+import { once } from "node:events";
 import type { CliContext } from "../../context.ts";
+import { isPlain } from "../../ui/text/marks.ts";
 import { rowsOf } from "../../ui/text/rows.ts";
-import { readKey } from "./read-key.ts";
 
-/** For the prompt, and the blank line above it. */
-const RESERVED_ROWS = 3;
+/** As git sets them: keep colors, quit if the text fits, and leave it on the screen. */
+const PAGER_SETTINGS = { LESS: "FRX", LV: "-c" };
+const LESS_OPTIONS = ["-R", "-PsSpace for more, q to quit"];
+const STDIO: StdioOptions = ["pipe", "inherit", "inherit"];
 
-/** Splits a text between paragraphs into pages of at most `rows` rows. A longer paragraph stays whole. */
-export function pagesOf(text: string, columns: number, rows: number): string[] {
-  const pages: string[] = [];
-  for (const paragraph of text.trimEnd().split("\n\n")) {
-    const longer = `${pages.at(-1)}\n\n${paragraph}`;
-    if (pages.length > 0 && rowsOf(longer, columns) <= rows) pages[pages.length - 1] = longer;
-    else pages.push(paragraph);
-  }
-  return pages;
+/** What the shell exits with if it cannot run a command. */
+const NOT_RUN = new Set(process.platform === "win32" ? [1, 9009] : [126, 127]);
+
+/** Prints a text for reading, through a pager if it is longer than the terminal. */
+export async function printLong(ctx: CliContext, text: string): Promise<void> {
+  const command = pagerFor(text, ctx, process.stdin.isTTY ? process.stdout.rows : undefined);
+  const isShown =
+    command !== undefined && (await runPager(command, ctx.withHints?.(text) ?? text, ctx.env));
+  if (!isShown) ctx.stdout.write(text);
 }
 
 /**
- * Prints sections, and waits for a key after each section and each full screen. stdin and stdout must
- * be terminals.
- * @returns false if the user quits
+ * The command that pages a text; undefined if the text is simply printed.
+ * @param rows of the terminal, if there is one with a keyboard
  */
-export async function printInPages(
-  ctx: CliContext,
-  sections: readonly string[],
-  nextKey: typeof readKey = readKey,
+export function pagerFor(
+  text: string,
+  { env, isTty, columns }: Pick<CliContext, "env" | "isTty" | "columns">,
+  rows: number | undefined,
+): string | undefined {
+  // A pseudo-terminal that a script opens often has no size.
+  if (!isTty || !rows || isPlain() || env["CI"] || env["TERM"] === "dumb") return undefined;
+  // The shell's prompt takes the last row.
+  if (rowsOf(text.trimEnd(), columns) < rows) return undefined;
+  // less cannot draw without TERM, which Windows' own consoles do not set.
+  const command = (env["KATA_PAGER"] ?? env["PAGER"] ?? (env["TERM"] ? "less" : "")).trim();
+  return command === "" || command === "cat" ? undefined : command;
+}
+
+/** Resolves once the user has quit the pager; to false if it could not be started. */
+export async function runPager(
+  command: string,
+  text: string,
+  environment: CliContext["env"],
 ): Promise<boolean> {
-  const rows = (process.stdout.rows || Infinity) - RESERVED_ROWS;
-  for (const page of sections.flatMap((text) => pagesOf(text, ctx.columns, rows))) {
-    ctx.stdout.write(`${page}\n\nPress Enter for more, or q to stop. `);
-    const key = await nextKey();
-    ctx.stdout.write("\n\n");
-    if (key !== "return" && key !== "enter" && key !== "space") return false;
+  const options = { env: { ...PAGER_SETTINGS, ...environment }, stdio: STDIO };
+  // Ctrl+C is the pager's to handle. If kata exited, the pager and the shell would share the terminal.
+  const ignore = (): void => {};
+  process.on("SIGINT", ignore);
+  try {
+    // Plain less needs no shell, which would print a complaint where less is missing.
+    const pager =
+      command === "less"
+        ? spawn(command, LESS_OPTIONS, options)
+        : spawn(command, { ...options, shell: true });
+    // The user may quit before the pager has read everything.
+    pager.stdin?.on("error", () => {}).end(text);
+    const [code] = (await once(pager, "close")) as [number | null];
+    return !NOT_RUN.has(code ?? 0);
+  } catch {
+    return false;
+  } finally {
+    process.off("SIGINT", ignore);
   }
-  return true;
 }

@@ -123,6 +123,8 @@ export interface KataReview {
   readonly followUps: readonly string[];
   readonly answers: MarkdownDocument;
   readonly mistakes: readonly KnownMistake[];
+  /** The files of the tests that grade the kata, the main one first. */
+  readonly spec: readonly { readonly name: string; readonly code: string }[];
 }
 
 export interface KnownMistake {

@@ -13,6 +13,7 @@ import {
 import type { CliContext } from "../../../context.ts";
 import { withFigureTexts } from "../../../ui/figures/with-figure-texts.ts";
 import { renderMarkdown } from "../../../ui/text/markdown.ts";
+import { printLong } from "../../io/pager.ts";
 import type { ArgsOf } from "../args-of.ts";
 import { confirmAnswer } from "./confirm-answer.ts";
 import { writeLevel } from "./play-level.ts";
@@ -66,7 +67,7 @@ export async function run(
   const offer = (stage ?? stages[0])?.level
     ? `To fix a stage yourself first: \`kata ${COMMAND} ${slug} --stage ${number ?? 1} --fix\`\n\n`
     : "";
-  ctx.stdout.write(renderMarkdown(`${offer}${withFigureTexts(markdown)}\n\n${more}`, ctx));
+  await printLong(ctx, renderMarkdown(`${offer}${withFigureTexts(markdown)}\n\n${more}`, ctx));
   for (const { id, level } of stage ? [stage] : stages)
     if (level) recordReading(ctx, workspace, slug, { kind: "helped", stage: id });
   const isAtEnd = stage === undefined || stage === stages.at(-1);

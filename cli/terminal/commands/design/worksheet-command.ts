@@ -31,6 +31,7 @@ import { recordAnswerSeen, recordBlankSheet } from "../../../../graders/study/in
 import type { CliContext } from "../../../context.ts";
 import { keepNotationBeside, notationFileText } from "../../../workspace/designs/notation-file.ts";
 import { matchesChecksum, withChecksum } from "../../../workspace/designs/text-checksum.ts";
+import { printLong } from "../../io/pager.ts";
 import type { ArgsOf } from "../args-of.ts";
 import { confirmAnswer } from "./confirm-answer.ts";
 import { locateSheet, isOwnSheet } from "./locate-sheet.ts";
@@ -82,7 +83,7 @@ export async function run(
       : await renderAs(format, { ...request, audience });
   if (audience !== "candidate") recordAnswerSeen(ctx, workspace, system.slug);
   if (args.out === "-") {
-    ctx.stdout.write(text);
+    await printLong(ctx, text);
     return EXIT.ok;
   }
   const file =

@@ -186,6 +186,11 @@ export const REVIEW = {
     { flags: "--give-up", help: "review it unsolved; this is recorded" },
     { flags: "--mistakes", help: "show every known mistake as a change to working code" },
     { flags: "--solution", help: "print our solution and its notes", conflicts: ["mistakes"] },
+    {
+      flags: "--spec",
+      help: "print the property tests that grade it, written with fast-check",
+      conflicts: ["mistakes", "solution"],
+    },
     JSON_OPTION,
   ],
   examples: ["kata review bloom-filter", "kata review bloom-filter --solution"],

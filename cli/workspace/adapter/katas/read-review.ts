@@ -1,4 +1,6 @@
 import { readFileSync } from "node:fs";
+import { relative } from "node:path";
+import { withSlashes } from "../../../../graders/files/index.ts";
 import {
   formatDiff,
   type KataOnDisk,
@@ -8,6 +10,7 @@ import {
 import { type Context, KataError, languageOf } from "../../../../graders/model/index.ts";
 import { isSolutionOpen, readRecords } from "../../../../graders/records/index.ts";
 import type { KataReview } from "../../api/katas.ts";
+import { readSpec } from "../../katas/read-spec.ts";
 import { reviewKata } from "../../katas/review-kata.ts";
 import { prepareMarkdown } from "../reading/prepare-markdown.ts";
 import { attemptFiles } from "./attempt-files.ts";
@@ -41,6 +44,10 @@ export async function readReview(
       bug,
       diff: edit && formatDiff(edit),
       isNear: nearMistakes.some((near) => near.id === id),
+    })),
+    spec: readSpec(paths).map(({ file, code }) => ({
+      name: withSlashes(relative(kata.root, file)),
+      code,
     })),
   };
 }

@@ -1,4 +1,5 @@
 import type { ReactElement, ReactNode } from "react";
+import { ABOUT_SPEC } from "../../../../ui/grade/about-spec.ts";
 import { costText } from "../../../../ui/act/act-facts.ts";
 import { bytesText } from "../../../../ui/grade/bytes-text.ts";
 import { ratioText } from "../../../../ui/grade/ratio-text.ts";
@@ -11,8 +12,9 @@ import { useData } from "../../../data/use-workspace.ts";
 const DIFF_TONES: Readonly<Record<string, string>> = { "-": "good", "+": "bad" };
 
 export function Review({ slug }: { readonly slug: string }): ReactElement {
-  const { designs, notes, followUps, answers, mistakes } = useData(["review", slug], ({ katas }) =>
-    katas.review({ slug }),
+  const { designs, notes, followUps, answers, mistakes, spec } = useData(
+    ["review", slug],
+    ({ katas }) => katas.review({ slug }),
   );
   return (
     <>
@@ -40,6 +42,14 @@ export function Review({ slug }: { readonly slug: string }): ReactElement {
         </Card>
       )}
       <Mistakes title="Common mistakes" mistakes={mistakes.filter(({ isNear }) => !isNear)} />
+      <h2>The spec</h2>
+      <Markdown document={ABOUT_SPEC} />
+      {spec.map(({ name, code }) => (
+        <details key={name} className="entry">
+          <summary>{name}</summary>
+          <CodeBlock code={code} language="typescript" />
+        </details>
+      ))}
     </>
   );
 }

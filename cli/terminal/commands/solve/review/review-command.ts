@@ -6,7 +6,7 @@ import { mistakeJson, mistakeText } from "../../../../ui/grade/mistake-text.ts";
 import { renderMarkdown } from "../../../../ui/text/markdown.ts";
 import { openSolution } from "../../../../workspace/katas/open-solution.ts";
 import { reviewKata } from "../../../../workspace/katas/review-kata.ts";
-import { printInPages } from "../../../io/pager.ts";
+import { printLong } from "../../../io/pager.ts";
 import { readKey } from "../../../io/read-key.ts";
 import type { ArgsOf } from "../../args-of.ts";
 import type { REVIEW } from "../usage.ts";
@@ -43,28 +43,32 @@ export async function run(ctx: CliContext, args: ArgsOf<typeof REVIEW>): Promise
     return EXIT.ok;
   }
   if (args.mistakes === true) {
-    ctx.stdout.write(mistakesText(`Mistakes in ${slug}`, shown, ctx));
+    await printLong(ctx, mistakesText(`Mistakes in ${slug}`, shown, ctx));
     return EXIT.ok;
   }
   const near =
     shown.length > 0 ? `${mistakesText("Mistakes that fail where you did", shown, ctx)}\n` : "";
   const allMistakes = `All known mistakes (${known.length}): kata review ${slug} --mistakes\n\n`;
-  const comparisonText = `${designsText(comparison, slug, ctx)}\n`;
   const sections = [
-    ...(near === "" ? [comparisonText + allMistakes] : [comparisonText, near + allMistakes]),
+    `${designsText(comparison, slug, ctx)}\n`,
+    near + allMistakes,
     ...[notes, numberedSection("Hints", hints)]
       .filter((markdown) => markdown !== "")
       .map((markdown) => `${renderMarkdown(markdown, ctx)}\n`),
   ];
+  await printLong(ctx, sections.join(""));
   const isInteractive = ctx.isTty && process.stdin.isTTY;
-  if (!isInteractive) {
-    const questions = renderMarkdown(numberedSection("Follow-up questions", followUps), ctx);
-    ctx.stdout.write(sections.join("") + questions);
-  }
-  const isAnswered =
-    !isInteractive || ((await printInPages(ctx, sections)) && (await askFollowUps(ctx, followUps)));
-  if (isAnswered && answers !== "") ctx.stdout.write(`\n${renderMarkdown(answers, ctx)}`);
-  ctx.stdout.write(`\nOur code:     kata review ${slug} --solution\nWhat is next: kata status\n`);
+  if (!isInteractive)
+    ctx.stdout.write(renderMarkdown(numberedSection("Follow-up questions", followUps), ctx));
+  const isAnswered = !isInteractive || (await askFollowUps(ctx, followUps));
+  if (isAnswered && answers !== "") await printLong(ctx, `\n${renderMarkdown(answers, ctx)}`);
+  const next = [
+    `Our code:     kata review ${slug} --solution`,
+    `Our tests:    kata review ${slug} --spec`,
+    "              (property tests, written with fast-check)",
+    "What is next: kata status",
+  ];
+  ctx.stdout.write(`\n${next.join("\n")}\n`);
   return EXIT.ok;
 }
 
@@ -82,7 +86,7 @@ async function askFollowUps(ctx: CliContext, questions: readonly string[]): Prom
     ctx.stdout.write(`\n${renderMarkdown(`${number} ${question}`, ctx)}`);
     const isLast = index === questions.length - 1;
     ctx.stdout.write(
-      `\nAnswer out loud, then press Enter ${isLast ? "for the answers" : "to continue"}. `,
+      `\nAnswer out loud, then press Enter ${isLast ? "for the answers" : "to continue"}, or q to stop. `,
     );
     const key = await readKey();
     ctx.stdout.write("\n");

@@ -13,6 +13,7 @@ import { renderMarkdown } from "../../../../ui/text/markdown.ts";
 import { createStyle } from "../../../../ui/text/style.ts";
 import { openSolution } from "../../../../workspace/katas/open-solution.ts";
 import { readNotes } from "../../../../workspace/katas/read-notes.ts";
+import { printLong } from "../../../io/pager.ts";
 import type { ArgsOf } from "../../args-of.ts";
 import type { REVIEW } from "../usage.ts";
 
@@ -33,7 +34,7 @@ export async function run(ctx: CliContext, args: ArgsOf<typeof REVIEW>): Promise
   const { bold } = createStyle(ctx.color);
   const code = withoutControls(readFileSync(paths.reference, "utf8")).trimEnd();
   const comment = languageOf(paths.reference) === "python" ? "#" : "//";
-  ctx.stdout.write(`${bold(`${comment} ${pathFrom(ctx.cwd, paths.reference)}`)}\n\n${code}\n\n`);
-  ctx.stdout.write(renderMarkdown(readNotes(paths), ctx));
+  const heading = bold(`${comment} ${pathFrom(ctx.cwd, paths.reference)}`);
+  await printLong(ctx, `${heading}\n\n${code}\n\n${renderMarkdown(readNotes(paths), ctx)}`);
   return EXIT.ok;
 }

@@ -39,6 +39,7 @@ import {
 } from "../../../../../graders/study/index.ts";
 import type { CliContext } from "../../../../context.ts";
 import { renderMarkdown } from "../../../../ui/text/markdown.ts";
+import { printLong } from "../../../io/pager.ts";
 import type { ArgsOf } from "../../args-of.ts";
 import type { SHOW } from "../usage.ts";
 import { glossaryText } from "./glossary-text.ts";
@@ -69,7 +70,6 @@ export async function run(ctx: CliContext, args: ArgsOf<typeof SHOW>): Promise<E
   if (!isKata && lesson === undefined)
     rejectMisspelledReading(slug, slugs, [
       "glossary",
-      "kit",
       ...lessonNames(ctx.root),
       ...technologyNames(ctx.root),
       ...packLessons.map(({ name }) => nameOfId(name)),
@@ -82,7 +82,8 @@ export async function run(ctx: CliContext, args: ArgsOf<typeof SHOW>): Promise<E
     : await statementMarkdown(ctx, slug, args);
   if (html === true) (await import("./open-page.ts")).openText(ctx, slug, markdown, ofPack?.file);
   else if (raw === true) ctx.stdout.write(withoutControls(markdown));
-  else ctx.stdout.write(lesson ? lessonText(markdown, slug, ctx) : renderMarkdown(markdown, ctx));
+  else
+    await printLong(ctx, lesson ? lessonText(markdown, slug, ctx) : renderMarkdown(markdown, ctx));
   if (lesson)
     addMilestone(
       ctx,
@@ -99,7 +100,8 @@ async function showGlossary(
   const markdown = glossaryText(section);
   if (markdown === undefined) throw noSection(section ?? "", "the glossary has no such term");
   if (html === true) (await import("./open-page.ts")).openText(ctx, "glossary", markdown);
-  else ctx.stdout.write(raw === true ? markdown : lessonText(markdown, "glossary", ctx));
+  else if (raw === true) ctx.stdout.write(markdown);
+  else await printLong(ctx, lessonText(markdown, "glossary", ctx));
   return EXIT.ok;
 }
 
@@ -111,7 +113,8 @@ async function showKit(
   if (markdown === undefined)
     throw noSection(section ?? "", "use the name of a kata or of an export, such as Heap");
   if (html === true) (await import("./open-page.ts")).openText(ctx, "kit", markdown);
-  else ctx.stdout.write(raw === true ? markdown : renderMarkdown(markdown, ctx));
+  else if (raw === true) ctx.stdout.write(markdown);
+  else await printLong(ctx, renderMarkdown(markdown, ctx));
   return EXIT.ok;
 }
 
