@@ -3,7 +3,7 @@ import { join } from "node:path";
 import { Command, Help, Option } from "commander";
 import { plainSlug } from "../../graders/designs/index.ts";
 import { packageVersion } from "../../graders/katas/index.ts";
-import { EXIT, type ExitCode, isSlug } from "../../graders/model/index.ts";
+import { EXIT, type ExitCode, isSlug, KataError } from "../../graders/model/index.ts";
 import { ATTEMPTS, findWorkspace, resolvePacks } from "../../graders/records/index.ts";
 import type { CommandEntry } from "./commands/command-entry.ts";
 import { COMMANDS } from "./commands/table.ts";
@@ -22,6 +22,8 @@ const PATH_ARGUMENTS: Readonly<Record<string, string>> = {
 };
 /** The lists and options that name katas. */
 const KATA_LISTS = ["slugs", "katas", "kata", "code"];
+/** The commands that offer what the search finds for a name that they do not know. */
+const SEARCHES_UNKNOWN_NAMES = new Set(["show", "start", "worksheet"]);
 const HELP_WORDS = new Set(["help", "--help", "-h"]);
 
 /** Runs one command line. @throws CommanderError on a usage error, and whatever the command throws. */
@@ -129,8 +131,20 @@ function addCommand(
         : call.args;
     // JSON, or a sheet on stdout, is a document that others may get.
     const isDocument = args["json"] === true || args["out"] === "-";
-    done(await run(isDocument ? call.ctx : withPackHints(call.ctx), given, COMMANDS));
+    try {
+      done(await run(isDocument ? call.ctx : withPackHints(call.ctx), given, COMMANDS));
+    } catch (error) {
+      if (SEARCHES_UNKNOWN_NAMES.has(path) && isUnknownName(error)) {
+        const { offerHits } = await import("./dialogues/search-hits.ts");
+        await offerHits(call.ctx, error, command.args.join(" "));
+      }
+      throw error;
+    }
   });
+}
+
+function isUnknownName(error: unknown): error is KataError {
+  return error instanceof KataError && ["unknown-kata", "unknown-system"].includes(error.code);
 }
 
 /** Wherever a command takes a kata or a system, it takes a path to one, or any of its names. */

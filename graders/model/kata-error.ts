@@ -7,7 +7,7 @@ export class KataError extends Error {
   readonly code: ErrorCode;
   readonly exit: ExitCode;
   /** What the user can type next. */
-  readonly hint: string;
+  hint: string;
 
   constructor(code: ErrorCode, params: Readonly<Record<string, string>> = {}, cause?: unknown) {
     const entry = ERRORS[code];
@@ -15,6 +15,11 @@ export class KataError extends Error {
     this.code = code;
     this.exit = entry.exit;
     this.hint = fill(entry.hint, params);
+  }
+
+  /** For a front end that knows a better next step than the table's. */
+  prependHint(advice: string): void {
+    this.hint = `${advice}\n${this.hint}`;
   }
 }
 

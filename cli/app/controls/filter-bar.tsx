@@ -1,6 +1,8 @@
 import type { ReactElement } from "react";
 import { Button } from "../../ui/parts/button.tsx";
 import { EmptyState } from "../../ui/parts/empty-state.tsx";
+import { ADDRESS } from "../../workspace/api/addresses.ts";
+import { ButtonLink } from "./button-link.tsx";
 import type { Filter, Groups } from "./list-filter.ts";
 
 interface Props<Item> {
@@ -47,17 +49,28 @@ interface NoMatchProps {
   /** What the list holds, in the singular. */
   readonly noun: string;
   readonly isShown: boolean;
+  /** What the user typed. */
+  readonly query: string;
   readonly onClear: () => void;
 }
 
 /** Says that the filter leaves nothing. Its frame is always there, so that screen readers hear the change. */
-export function NoMatch({ noun, isShown, onClear }: NoMatchProps): ReactElement {
+export function NoMatch({ noun, isShown, query, onClear }: NoMatchProps): ReactElement {
   return (
     <div role="status">
       {isShown && (
         <EmptyState
           title={`No ${noun} matches this filter`}
-          actions={<Button onClick={onClear}>Clear the filter</Button>}
+          actions={
+            <>
+              <Button onClick={onClear}>Clear the filter</Button>
+              {query.trim() !== "" && (
+                <ButtonLink href={ADDRESS.search} state={{ query }}>
+                  Search for similar ones
+                </ButtonLink>
+              )}
+            </>
+          }
         />
       )}
     </div>

@@ -48,6 +48,7 @@ const PACKAGE_FILES = [
   "dist/answer-passages.json.gz",
   "dist/answer-products.json",
   "dist/diagrams.json.gz",
+  "dist/exercise-passages.json.gz",
   "dist/worksheets/guide.html.gz",
   "graders/katas/catalog/hash/judge-1c3bc04.br",
 ];
@@ -73,7 +74,7 @@ const BUNDLES: readonly (readonly [path: RegExp, name: string])[] = [
   [/\/katas\/([^/]+)\/README\.md$/, "lesson-$1"],
   [/^\/computed\/questions\/(?:[^/]+\/)?([^/]+)\.json$/, "lesson-$1"],
   [/\/katas\/technologies\/|\/answer-products\.json$/, "technologies"],
-  [/\/answer-passages\.json\.gz$/, "search"],
+  [/\/(?:answer|exercise)-passages\.json\.gz$/, "search"],
   [/\/docs\/pictures\/([\w-]+)\.png$/, "screenshot-$1"],
   [/\/docs\/pictures\/|\/diagrams\.json\.gz$/, "pictures"],
   [/\/docs\/(\w+)\//, "manual-$1"],

@@ -16,6 +16,7 @@ const STEPS = [
   compiled("build-python"),
   { name: "hash-katas", run: compiled("hash-katas").run },
   compiled("index-katas"),
+  compiled("index-exercises"),
   compiled("bundle-benches"),
   compiled("build-systems", "cache"),
   compiled("draw-diagrams"),

@@ -1,7 +1,24 @@
 import type { Operation } from "./operation.ts";
 
 /** `authoring` is the part of the manual for those who write exercises, or work on kata itself. */
-export type ResultKind = "lesson" | "technology" | "walk-through" | "manual" | "authoring";
+export type ResultKind =
+  "design" | "kata" | "lesson" | "technology" | "walk-through" | "manual" | "authoring";
+
+export const MAX_QUERY_LENGTH = 200;
+
+/**
+ * Why a result is listed:
+ * - `same`, `similar`: the query names this very problem, or one that resembles it
+ * - `words`, `some-words`: the page has all of the query's words, or only some
+ * - `spelling`: it has all of them once they are corrected
+ * - `none`: no design problem is near the query, and this one is often asked
+ */
+export type Fit = "same" | "similar" | "words" | "spelling" | "some-words" | "none";
+
+/** Whether a result is what was typed, rather than the nearest thing to it. */
+export function isMatch({ fit }: { readonly fit: Fit }): boolean {
+  return fit === "same" || fit === "words";
+}
 
 export interface ExcerptPiece {
   readonly text: string;
@@ -12,12 +29,24 @@ export type SearchResult =
   | {
       readonly isHeldBack: false;
       readonly address: string;
+      /** The slug of an exercise, or the name of a lesson or technology. */
+      readonly name?: string | undefined;
+      readonly fit: Fit;
+      /** How well it matches, as a share of the best result. */
+      readonly relevance: number;
+      /** Says how the result relates to a name in the query. */
+      readonly note?: string | undefined;
       readonly page: string;
       readonly heading: string;
       readonly excerpt: readonly ExcerptPiece[];
     }
   /** From the answer to a system that the user's plan has yet to bring. Even a heading could give it away. */
-  | { readonly isHeldBack: true; readonly address: string; readonly page: string };
+  | {
+      readonly isHeldBack: true;
+      readonly address: string;
+      readonly page: string;
+      readonly fit: Fit;
+    };
 
 export interface ResultGroup {
   readonly kind: ResultKind;

@@ -66,6 +66,7 @@ export function DesignList(): ReactElement {
       <NoMatch
         noun="problem"
         isShown={found.length === 0}
+        query={filter.text}
         onClear={() => setFilter((lastFilter = NO_FILTER))}
       />
       {open?.format === "design" && <OpenRoundNotice open={open} />}

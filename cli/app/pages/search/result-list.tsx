@@ -8,6 +8,8 @@ import { INSISTING } from "../../controls/insisting.ts";
 const SHOWN_AT_FIRST = 3;
 
 const WORDS: Readonly<Record<ResultKind, { title: string; more: string }>> = {
+  design: { title: "Design problems", more: "Show more design problems" },
+  kata: { title: "Coding katas", more: "Show more katas" },
   lesson: { title: "Lessons", more: "Show more from the lessons" },
   technology: { title: "Technologies", more: "Show more on technologies" },
   "walk-through": { title: "Walk-throughs", more: "Show more from the walk-throughs" },
@@ -57,11 +59,16 @@ function Result({ result }: { readonly result: SearchResult }): ReactElement {
         </p>
       </Card>
     );
-  const { address, page, heading, excerpt } = result;
+  const { address, page, heading, excerpt, note } = result;
   return (
     <Card as={Link} href={address}>
       {page !== heading && <small>{page}</small>}
       <h3>{heading}</h3>
+      {note !== undefined && (
+        <p>
+          <strong>{note}</strong>
+        </p>
+      )}
       <p>
         {excerpt.map(({ text, isMatch }, at) => (isMatch ? <mark key={at}>{text}</mark> : text))}
       </p>

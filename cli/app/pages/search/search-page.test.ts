@@ -5,14 +5,14 @@ import { renderPage } from "../fixtures/render-page.tsx";
 import { SearchPage } from "./search-page.tsx";
 
 /** Presses Enter on a query whose results come only when the test lets them. */
-function submitEarly(query: string) {
+function submitEarly(query: string, fit = "words") {
   let answer = (): void => {};
   const answered = new Promise<void>((resolve) => (answer = resolve));
   const find = async (wanted: { query: string }) => {
     await answered;
     const name = wanted.query;
     const result = { isHeldBack: false, address: `/lessons/${name}`, page: name, heading: name };
-    return [{ kind: "lesson", results: [{ ...result, excerpt: [] }] }];
+    return [{ kind: "lesson", results: [{ ...result, fit, excerpt: [] }] }];
   };
   const address = renderPage(SearchPage, { search: { find } } as never, "/search");
   const type = (value: string) =>
@@ -28,6 +28,13 @@ test("an Enter that comes before the results opens the first of them", async () 
   await expect.poll(address).toBe("/lessons/caching");
 });
 
+test("Enter does not open a result that is only similar", async () => {
+  const { address, answer } = submitEarly("strava", "similar");
+  answer();
+  await screen.findByText("Nothing matches “strava”. These are the nearest.");
+  expect(address()).toBe("/search");
+});
+
 test("typing on takes that Enter back", async () => {
   const { address, type, answer } = submitEarly("queue");
   type("queues");
@@ -41,7 +48,9 @@ test("typing on takes that Enter back", async () => {
 async function showResults(...kinds: string[]): Promise<void> {
   const groups = kinds.map((kind) => ({
     kind,
-    results: [{ isHeldBack: false, address: "/", page: kind, heading: kind, excerpt: [] }],
+    results: [
+      { isHeldBack: false, address: "/", page: kind, heading: kind, fit: "words", excerpt: [] },
+    ],
   }));
   renderPage(SearchPage, { search: { find: () => Promise.resolve(groups) } } as never, "/search");
   fireEvent.change(screen.getByRole("searchbox"), { target: { value: "clock" } });

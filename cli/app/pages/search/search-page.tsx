@@ -4,12 +4,13 @@ import { useLocation } from "wouter";
 import { Button } from "../../../ui/parts/button.tsx";
 import { PageHeader } from "../../../ui/parts/page-header.tsx";
 import { ADDRESS } from "../../../workspace/api/addresses.ts";
+import { isMatch, type ResultGroup } from "../../../workspace/api/search.ts";
 import { ErrorNotice } from "../../controls/error-notice.tsx";
 import { useWindowEvent } from "../../controls/use-window-event.ts";
 import { useWorkspace } from "../../data/use-workspace.ts";
 import { ResultList } from "./result-list.tsx";
 
-const EXAMPLES = ["hot key", "exactly once", "WebSockets", "Postgres vs Cassandra"];
+const EXAMPLES = ["hot key", "exactly once", "Ticketmaster", "Postgres vs Cassandra"];
 
 export function SearchPage(): ReactElement {
   const { search } = useWorkspace();
@@ -28,7 +29,8 @@ export function SearchPage(): ReactElement {
   const [submitted, setSubmitted] = useState<string>();
   const first = data?.query === submitted ? data?.groups[0]?.results[0] : undefined;
   useEffect(() => {
-    if (first?.isHeldBack === false) navigate(first.address);
+    // What is only near the query is offered, but never chosen for the user.
+    if (first?.isHeldBack === false && isMatch(first)) navigate(first.address);
   }, [first, navigate]);
   const openFirst = (event: FormEvent): void => {
     event.preventDefault();
@@ -47,7 +49,7 @@ export function SearchPage(): ReactElement {
         <input
           ref={input}
           type="search"
-          aria-label="Search the lessons, technologies, walk-throughs and the manual"
+          aria-label="Search the exercises, lessons, walk-throughs and the manual"
           placeholder="An idea, a product or a design problem"
           maxLength={100}
           value={typed}
@@ -57,8 +59,8 @@ export function SearchPage(): ReactElement {
       <ErrorNotice error={error} />
       <p className="soft" role="status">
         {query === ""
-          ? "This searches the lessons, the technology pages, our walk-throughs and the manual."
-          : statusOf(found?.query, found?.groups.length)}
+          ? "This searches the design problems, the katas, the lessons, the technology pages, our walk-throughs and the manual."
+          : statusOf(found?.query, found?.groups ?? [])}
       </p>
       {query === "" && (
         <p className="button-row">
@@ -80,11 +82,13 @@ export function SearchPage(): ReactElement {
   );
 }
 
-function statusOf(query: string | undefined, groupCount: number | undefined): string {
+function statusOf(query: string | undefined, groups: readonly ResultGroup[]): string {
   if (query === undefined) return "Searching…";
-  return groupCount === 0
-    ? `Nothing matches “${query}”. Try other words.`
-    : `The best matches for “${query}”`;
+  const results = groups.flatMap((group) => group.results);
+  if (results.some(isMatch)) return `The best matches for “${query}”`;
+  return results.some(({ fit }) => fit !== "none")
+    ? `Nothing matches “${query}”. These are the nearest.`
+    : `Nothing matches “${query}”. Try other words.`;
 }
 
 /** The query is kept with the browser's history entry, so that Back returns to its results. */

@@ -4,6 +4,7 @@ import { isByOlderSpec } from "../../../../graders/records/index.ts";
 import {
   chooseNext,
   isCoreKata,
+  type ListRow,
   readAgenda,
   readKataList,
 } from "../../../../graders/study/index.ts";
@@ -22,13 +23,19 @@ export async function run(ctx: CliContext, args: ArgsOf<typeof LIST>): Promise<E
   if (args.chapter !== undefined) requireOneOf("list", "--chapter", args.chapter, chapters);
   if (args.level !== undefined) requireOneOf("list", "--level", args.level, LEVEL_ORDER);
 
-  const rows = index
+  const query = args.words?.join(" ") || undefined;
+  const allowed = index
     .filter((entry) => args.chapter === undefined || entry.chapter === args.chapter)
     .filter((entry) => args.level === undefined || entry.level === args.level)
-    .filter((entry) => args.language !== "python" || entry.python)
-    .filter(({ slug, title, chapter }) =>
-      `${slug} ${title} ${chapter}`.toLowerCase().includes(args.word?.toLowerCase() ?? ""),
-    );
+    .filter((entry) => args.language !== "python" || entry.python);
+  const rows = allowed.filter((entry) => hasInName(entry, query ?? ""));
+  const isFiltered = (args.chapter ?? args.level ?? args.language) !== undefined;
+  const search =
+    query === undefined
+      ? undefined
+      : await (
+          await import("./list-search.ts")
+        ).searchBeside(ctx, query, { allowed, rows, isFiltered });
 
   if (args.json === true) {
     const katas = rows.map(({ record, pack, ...entry }) => ({
@@ -41,11 +48,15 @@ export async function run(ctx: CliContext, args: ArgsOf<typeof LIST>): Promise<E
       best: record.best?.points ?? null,
       isByOlderSpec: isByOlderSpec(record, entry),
     }));
-    ctx.stdout.write(`${JSON.stringify({ schemaVersion: 1, katas }, null, 2)}\n`);
+    ctx.stdout.write(
+      `${JSON.stringify({ schemaVersion: 1, katas, hits: search?.hits }, null, 2)}\n`,
+    );
     return EXIT.ok;
   }
-  if ((args.word ?? args.chapter ?? args.level ?? args.language) !== undefined) {
-    ctx.stdout.write(listTable(rows, chooseNext(rows, records, language), ctx));
+  if (isFiltered || args.words?.length) {
+    const table = listTable(rows, chooseNext(rows, records, language), ctx);
+    if (!search?.text) ctx.stdout.write(table);
+    else ctx.stdout.write(rows.length === 0 ? search.text : `${table}\n${search.text}`);
     return EXIT.ok;
   }
   const advice = nextLine((await readAgenda(ctx, { index, records, language })).step, ctx);
@@ -61,4 +72,11 @@ export async function run(ctx: CliContext, args: ArgsOf<typeof LIST>): Promise<E
     ctx.stdout.write(`${listTable(rows, undefined, ctx)}${wrap(advice, ctx.columns)}\n`);
   }
   return EXIT.ok;
+}
+
+/** A space in the query also stands for a slug's hyphen. */
+function hasInName({ slug, title, chapter }: ListRow, query: string): boolean {
+  const name = `${slug} ${title} ${chapter}`.toLowerCase();
+  const wanted = query.toLowerCase();
+  return name.includes(wanted) || name.includes(wanted.replaceAll(" ", "-"));
 }

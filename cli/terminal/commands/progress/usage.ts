@@ -4,8 +4,8 @@ import { JSON_OPTION, type Usage } from "../usage.ts";
 
 export const LIST = {
   name: "list",
-  positional: "[word]",
-  summary: "list the chapters, or search the katas",
+  positional: "[words...]",
+  summary: "list the chapters, or search for a topic",
   options: [
     { flags: "--all", help: "every kata" },
     { flags: "--chapter <name>", help: "only the katas of one chapter" },
@@ -17,7 +17,12 @@ export const LIST = {
     },
     JSON_OPTION,
   ],
-  examples: ["kata list", "kata list cache", "kata list --level beginner"],
+  examples: [
+    "kata list",
+    "kata list consistent hashing",
+    "kata list Ticketmaster",
+    "kata list --level beginner",
+  ],
 } as const satisfies Usage;
 
 export const STATUS = {

@@ -7,14 +7,16 @@ import { ownReadings } from "../../../../graders/study/plan/lesson-order.ts";
 import { technologyFile } from "../../../../graders/study/plan/technology-page.ts";
 import { Candidate } from "../../../dev/e2e/candidate.ts";
 import { ADDRESS } from "../../api/addresses.ts";
-import { readPassages } from "../search/read-passages.ts";
+import { readLessons, readManualAndAnswers } from "../search/read-passages.ts";
 import { prepareLesson } from "./prepare-markdown.ts";
 import { readWholeLesson } from "./read-lessons.ts";
 import { listLessons } from "./list-lessons.ts";
 import { listTechnologies } from "./list-lessons.ts";
 
 const ctx = { root: PACKAGE_ROOT, cwd: new Candidate().dir };
-const PASSAGES = new Set(readPassages(ctx.root).map(({ address }) => address));
+const PASSAGES = new Set(
+  [...readLessons(ctx.root), ...readManualAndAnswers()].map(({ address }) => address),
+);
 
 test("lessons come in the order of the user's plan, and a damaged plan hides none", () => {
   const user = new Candidate();

@@ -1,22 +1,40 @@
+import { readIndex } from "../../../../graders/katas/index.ts";
 import type { Context } from "../../../../graders/model/index.ts";
 import { readDrillScope, readPackLessons } from "../../../../graders/study/index.ts";
 import type { ResultGroup } from "../../api/search.ts";
+import { designPassage } from "./exercise-passages.ts";
 import { groupMatches } from "./group-matches.ts";
-import { indexPassages } from "./index-passages.ts";
+import { indexLibrary } from "./index-library.ts";
 import { packAnswerPassages, readPackAnswers } from "./pack-answers.ts";
-import { readPassages } from "./read-passages.ts";
+import { readExercises, readLessons, readManualAndAnswers } from "./read-passages.ts";
 
 /** The last index, and what it was made from. A pack may change while the app is open. */
 let last:
-  { readonly sources: string; readonly search: ReturnType<typeof indexPassages> } | undefined;
+  { readonly sources: string; readonly search: ReturnType<typeof indexLibrary> } | undefined;
 
-export async function findResults(ctx: Context, query: string): Promise<ResultGroup[]> {
+/**
+ * The search of the app and the terminal.
+ * @param scope `exercises and lessons` leaves out the manual and our answers, which take most of the time to index
+ */
+export async function findResults(
+  ctx: Context,
+  query: string,
+  scope: "everything" | "exercises and lessons" = "everything",
+): Promise<ResultGroup[]> {
+  const isEverything = scope === "everything";
+  const katas = (await readIndex(ctx)).filter(({ status }) => status !== "draft");
   const lessons = readPackLessons(ctx);
   const answers = await readPackAnswers(ctx.cwd);
-  const sources = JSON.stringify([ctx.root, lessons, answers]);
+  const sources = JSON.stringify([scope, ctx.root, katas, lessons, answers]);
   if (last?.sources !== sources) {
-    const passages = [...readPassages(ctx.root, lessons), ...answers.flatMap(packAnswerPassages)];
-    last = { sources, search: indexPassages(passages) };
+    const passages = [
+      ...(await readExercises(ctx, katas)),
+      ...answers.map(({ system }) => designPassage(system)),
+      ...readLessons(ctx.root, lessons),
+      ...(isEverything ? [...readManualAndAnswers(), ...answers.flatMap(packAnswerPassages)] : []),
+    ];
+    last = { sources, search: indexLibrary(passages) };
   }
-  return groupMatches(last.search(query), (await readDrillScope(ctx)).heldBack);
+  const matches = last.search(query);
+  return groupMatches(matches, isEverything ? (await readDrillScope(ctx)).heldBack : new Set());
 }

@@ -1,6 +1,6 @@
 import type { ResultGroup, SearchResult } from "../../api/search.ts";
 import { excerptOf } from "./excerpt.ts";
-import type { Match } from "./index-passages.ts";
+import type { Match } from "./passage.ts";
 
 const MAX_PER_GROUP = 20;
 
@@ -28,10 +28,21 @@ export function groupMatches(
       .filter(({ passage }) => passage.kind === kind)
       .slice(0, MAX_PER_GROUP)
       .map((match): SearchResult => {
-        const { address, page, heading, text } = match.passage;
+        const { passage, terms, fit, relevance, note } = match;
+        const { address, name, page, heading, text } = passage;
         return isHeldBack(match)
-          ? { isHeldBack: true, address, page }
-          : { isHeldBack: false, address, page, heading, excerpt: excerptOf(text, match.terms) };
+          ? { isHeldBack: true, address, page, fit }
+          : {
+              isHeldBack: false,
+              address,
+              name,
+              page,
+              heading,
+              excerpt: excerptOf(text, terms),
+              fit,
+              relevance,
+              note,
+            };
       }),
   }));
 }

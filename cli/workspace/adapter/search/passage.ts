@@ -3,7 +3,7 @@ import { Lexer, type MarkedToken } from "marked";
 import { PACKAGE_ROOT } from "../../../../graders/files/index.ts";
 import { headingId } from "../../../ui/markdown/heading-id.ts";
 import { plainTextOf } from "../../../ui/markdown/plain-text.ts";
-import type { ResultKind } from "../../api/search.ts";
+import type { Fit, ResultKind } from "../../api/search.ts";
 
 /** The build writes the passages of our answers here. */
 export const ANSWER_PASSAGES_FILE: string = join(PACKAGE_ROOT, "dist/answer-passages.json.gz");
@@ -12,6 +12,8 @@ export const ANSWER_PASSAGES_FILE: string = join(PACKAGE_ROOT, "dist/answer-pass
 export interface Passage {
   readonly kind: ResultKind;
   readonly address: string;
+  /** The slug of its exercise, or the name of its lesson or technology. */
+  readonly name?: string;
   /** The title of its page. */
   readonly page: string;
   readonly heading: string;
@@ -22,6 +24,15 @@ export interface Passage {
   readonly unshown?: string;
   /** The system whose answer it is part of. */
   readonly system?: string;
+}
+
+export interface Match {
+  readonly passage: Passage;
+  /** Those of the passage that matched, which for a misspelled query are the right ones. */
+  readonly terms: readonly string[];
+  readonly fit: Fit;
+  readonly relevance: number;
+  readonly note?: string;
 }
 
 interface Page extends Pick<Passage, "kind" | "page"> {

@@ -1,5 +1,7 @@
 import { readFileSync } from "node:fs";
 import { gunzipSync } from "node:zlib";
+import { findKata } from "../../../../graders/katas/index.ts";
+import type { Library, LibraryEntry } from "../../../../graders/model/index.ts";
 import {
   type Lesson,
   lessonNames,
@@ -13,6 +15,7 @@ import { ADDRESS } from "../../api/addresses.ts";
 import type { ResultKind } from "../../api/search.ts";
 import { manualFiles } from "../reading/manual-files.ts";
 import { titleOf } from "../reading/read-manual.ts";
+import { EXERCISE_PASSAGES_FILE, kataPassage } from "./exercise-passages.ts";
 import { ANSWER_PASSAGES_FILE, type Passage, passagesOf } from "./passage.ts";
 import { finishBuild } from "../../finish-build.ts";
 
@@ -21,26 +24,56 @@ const UNSEARCHED = new Set(["changelog", "reference/catalog", "reference/design-
 
 const FOR_AUTHORS = /^(?:authoring|contributing|internals)/;
 
-/** All that a search looks through. */
-export function readPassages(root: string, packLessons: readonly PackLesson[] = []): Passage[] {
-  finishBuild();
+/** The katas and our design problems. The build has read our own katas. */
+export async function readExercises(
+  library: Library,
+  katas: readonly LibraryEntry[],
+): Promise<Passage[]> {
+  const built = readBuilt(EXERCISE_PASSAGES_FILE);
+  const passages = built.filter(({ kind }) => kind === "design");
+  for (const kata of katas) {
+    const ours = built.find(({ page, heading }) => page === kata.slug && heading === kata.title);
+    passages.push(ours ?? (await otherKataPassage(library, kata)));
+  }
+  return passages;
+}
+
+/** The lessons and the technology pages. */
+export function readLessons(root: string, packLessons: readonly PackLesson[] = []): Passage[] {
   return [
     ...lessonNames(root).flatMap((name) => passagesOfLesson(readLesson(root, name))),
     ...packLessons.flatMap(passagesOfPackLesson),
     ...technologyNames(root).flatMap((name) =>
       passagesOfPage("technology", readTechnology(root, name), (anchor) =>
         ADDRESS.technology(name, anchor),
-      ),
+      ).map((passage) => ({ ...passage, name })),
     ),
-    ...(JSON.parse(gunzipSync(readFileSync(ANSWER_PASSAGES_FILE)).toString()) as Passage[]),
-    ...manualPassages(),
   ];
+}
+
+export function readManualAndAnswers(): Passage[] {
+  finishBuild();
+  return [...readBuilt(ANSWER_PASSAGES_FILE), ...manualPassages()];
+}
+
+function readBuilt(file: string): Passage[] {
+  return JSON.parse(gunzipSync(readFileSync(file)).toString()) as Passage[];
+}
+
+/** A kata whose statement cannot be read or parsed is still found by its title. */
+async function otherKataPassage(library: Library, kata: LibraryEntry): Promise<Passage> {
+  try {
+    const { paths } = await findKata(library, kata.slug);
+    return kataPassage(kata, readFileSync(paths.statement, "utf8"));
+  } catch {
+    return kataPassage(kata, "");
+  }
 }
 
 function passagesOfLesson(lesson: Lesson): Passage[] {
   return passagesOfPage("lesson", lesson, (anchor) =>
     anchor === undefined ? ADDRESS.lesson(lesson.name) : ADDRESS.lessonSection(lesson.name, anchor),
-  );
+  ).map((passage) => ({ ...passage, name: lesson.name }));
 }
 
 /** A lesson that is nested too deeply for the parser must not break the search for all others. */

@@ -1,13 +1,22 @@
 import { expect, test } from "vitest";
 import { findSystems } from "../../../../graders/designs/task/find-systems.ts";
 import { PACKAGE_ROOT } from "../../../../graders/files/package-root.ts";
+import { readIndex } from "../../../../graders/katas/catalog/read-index.ts";
 import { excerptOf } from "./excerpt.ts";
 import { groupMatches } from "./group-matches.ts";
-import { indexPassages } from "./index-passages.ts";
-import { readPassages } from "./read-passages.ts";
+import { indexLibrary } from "./index-library.ts";
+import { indexNames } from "./index-names.ts";
+import { KNOWN_NAMES } from "./known-names.ts";
+import { readExercises, readLessons, readManualAndAnswers } from "./read-passages.ts";
 
-const passages = readPassages(PACKAGE_ROOT);
-const search = indexPassages(passages);
+const library = { root: PACKAGE_ROOT };
+const passages = [
+  ...(await readExercises(library, await readIndex(library))),
+  ...readLessons(PACKAGE_ROOT),
+  ...readManualAndAnswers(),
+];
+const search = indexLibrary(passages);
+const byName = indexNames(passages);
 
 test.each([
   ["hot key", "/lessons/partitioning/hot-keys"],
@@ -21,7 +30,9 @@ test.each([
   ["stale refull", "/lessons/caching/the-stale-refill"],
   ["upsert", "/lessons/transactions/retries-and-idempotency-keys"],
   ["2PC", "/lessons/transactions/two-phase-commit"],
-  ["design uber", "/designs/uber/answer/start"],
+  ["multi-master", "/katas/multi-leader"],
+  ["load balancer", "/lessons/load-balancing"],
+  ["lru cache", "/katas/lru-cache"],
   ["install from a tarball", "/manual/guide/getting-started:install"],
   ["how is my design graded", "/manual/reference/design-grading"],
 ])("“%s” leads first to %s", (query, address) => {
@@ -61,8 +72,53 @@ test("an author finds a name from the harness", () => {
   expect(first?.results[0]?.address).toMatch(/^\/manual\/authoring\/harness.*everycrashpoint/);
 });
 
-test.each(["", "the", "zzzzqq", "(*"])("“%s” finds nothing", (query) => {
+test.each(["", "the", "(*"])("“%s” finds nothing", (query) => {
   expect(search(query)).toEqual([]);
+});
+
+test.each([
+  ["design uber", "uber", "same"],
+  ["Ticketmaster", "ticket-booking", "same"],
+  ["how would I build an app like instagram?", "photo-sharing", "same"],
+  ["instagarm", "photo-sharing", "same"],
+  ["googledocs", "collaborative-editor", "same"],
+  ["distributed task scheduler", "job-scheduler", "same"],
+  ["Splitwise", "expense-split", "same"],
+  ["Strava", "uber", "similar"],
+  ["Uber Eats", "uber", "similar"],
+  ["Dropbox for musicians", "file-sync", "similar"],
+])("“%s” leads first to %s, as %s", (query, name, fit) => {
+  expect(search(query)[0]).toMatchObject({ passage: { name }, fit });
+});
+
+test.each(["striping", "signal handler", "black box"])(
+  "“%s” is not taken for a product",
+  (query) => {
+    expect(search(query).filter(({ fit }) => fit === "same")).toEqual([]);
+  },
+);
+
+test.each(["zzzzqq", "Welp"])("“%s” matches nothing, and gets often asked problems", (query) => {
+  expect(search(query).map(({ passage, fit }) => [passage.kind, fit])).toEqual(
+    Array(3).fill(["design", "none"]),
+  );
+});
+
+test("every known name leads to all the pages of its row", () => {
+  for (const { names, same = "", similar = "" } of KNOWN_NAMES) {
+    const wanted = `${same} ${similar}`.match(/\S+/g)?.map((address) => `/${address}`);
+    for (const name of names.split(", ")) {
+      const named = byName.whole(name).map(({ passage }) => passage.address);
+      expect(named, name).toEqual(expect.arrayContaining(wanted!));
+      const fits = byName
+        .whole(name)
+        .filter(({ passage }) => similar.split(" ").includes(passage.address.slice(1)));
+      expect(
+        fits.filter(({ fit }) => fit !== "similar"),
+        name,
+      ).toEqual([]);
+    }
+  }
 });
 
 test("every system can be found by its stages, decisions and deep dives, and no figure shows raw", () => {
@@ -82,7 +138,7 @@ test("a system that the plan holds back is listed once, without a heading or an 
       .filter(({ address }) => address.startsWith("/designs/uber/"));
   expect(ofUber([]).length).toBeGreaterThan(1);
   expect(ofUber(["uber"])).toEqual([
-    { isHeldBack: true, page: "Uber", address: ofUber([])[0]?.address },
+    { isHeldBack: true, page: "Uber", fit: "words", address: ofUber([])[0]?.address },
   ]);
 });
 

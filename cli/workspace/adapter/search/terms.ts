@@ -1,25 +1,29 @@
+import type MiniSearch from "minisearch";
 import { findTechnology, isFiller, stemOf } from "../../../../graders/designs/index.ts";
+import { SYNONYMS } from "./synonyms.ts";
 
 export const BETWEEN_WORDS: RegExp = /[^\p{L}\p{N}]+/u;
 
-/** What candidates type, and what our pages call it. */
-const OUR_WORDS: readonly (readonly [typed: RegExp, ours: string])[] = [
-  [/\b2pc\b/g, "two phase commit"],
-  [/\bcdc\b/g, "change data capture"],
-  [/\bdlq\b/g, "dead letter"],
-  [/\bml\b/g, "machine learning"],
-  [/\bdb\b/g, "database"],
-  [/\bback.of.(?:the.)?envelope\b/g, "estimate"],
-  [/^\W*(?:what is |database )?sharding\W*$/, "partitioning"],
-  [/\bpubsub\b/g, "pub sub"],
-  [/\bfanout\b/g, "fan out"],
-  [/\bweb socket/g, "websocket"],
-  [/\belastic search\b/g, "elasticsearch"],
-];
+const SYNONYM_PATTERNS = SYNONYMS.map(
+  ([typed, ours]) =>
+    [new RegExp(`\\b(?:${typed.replaceAll(" ", "[ -]?")})s?\\b`, "g"), ours] as const,
+);
+
+const MAX_REWORDINGS = 4;
+
+const GENERIC =
+  /^(?:app|application|architecture|backend|build|clone|designing|platform|service|site|system|website)s?$/;
+
+/** Stemming takes most of the time to build an index, and most words come many times. */
+const knownTerms = new Map<string, string | undefined>();
 
 /** The form under which a word is indexed, so that "caches" finds "caching". Undefined for a filler. */
 export function termOf(word: string): string | undefined {
-  const lower = word.toLowerCase();
+  if (!knownTerms.has(word)) knownTerms.set(word, stemmed(word.toLowerCase()));
+  return knownTerms.get(word);
+}
+
+function stemmed(lower: string): string | undefined {
   if (lower === "" || isFiller(lower, "search")) return undefined;
   // An alias such as etcd is another product, so only a short form of the name stands for it.
   const product = findTechnology(lower)?.name;
@@ -31,8 +35,45 @@ export function termsOf(text: string): string[] {
   return text.split(BETWEEN_WORDS).flatMap((word) => termOf(word) ?? []);
 }
 
-export function termsOfQuery(query: string): string[] {
-  return termsOf(
-    OUR_WORDS.reduce((text, [typed, ours]) => text.replace(typed, ours), query.toLowerCase()),
+/** The terms of each way to read a query: in our words, as typed, and last without its generic words. */
+export function readingsOf(query: string): string[][] {
+  const typed = query.toLowerCase();
+  let inOurWords = [typed];
+  for (const [pattern, ours] of SYNONYM_PATTERNS) {
+    if (typed.search(pattern) < 0) continue;
+    inOurWords = ours
+      .split("|")
+      .flatMap((words) => inOurWords.map((text) => text.replace(pattern, words)))
+      .slice(0, MAX_REWORDINGS);
+  }
+  const specific = (inOurWords[0] ?? typed).split(BETWEEN_WORDS).filter((word) => !isGeneric(word));
+  const readings = [...inOurWords, typed, specific.join(" ")].map((text) =>
+    termsOf(text).join(" "),
   );
+  return [...new Set(readings.toReversed())]
+    .toReversed()
+    .filter((terms) => terms !== "")
+    .map((terms) => terms.split(" "));
+}
+
+/** Whether a word in lower case says nothing about which problem is meant, as in "build an app". */
+export function isGeneric(word: string): boolean {
+  return GENERIC.test(word);
+}
+
+/**
+ * The term of an index that an unfinished or misspelled one stands for. The smallest correction is tried
+ * first. A short word gets none, because a product that we do not know is one letter away from some word.
+ */
+export function correctionOf(term: string, index: Pick<MiniSearch, "search">): string | undefined {
+  const maxEdits = term.length >= 8 ? 2 : Number(term.length >= 5);
+  for (const options of [{ prefix: true }, { fuzzy: Math.min(1, maxEdits) }, { fuzzy: maxEdits }]) {
+    const counts = new Map<string, number>();
+    for (const found of index.search(term, options).flatMap(({ terms }) => terms)) {
+      if (found[0] === term[0]) counts.set(found, (counts.get(found) ?? 0) + 1);
+    }
+    const [commonest] = [...counts].toSorted(([, a], [, b]) => b - a);
+    if (commonest !== undefined) return commonest[0];
+  }
+  return undefined;
 }

@@ -46,6 +46,7 @@ export function KataList(): ReactElement {
       <NoMatch
         noun="kata"
         isShown={found.length === 0}
+        query={filter.text}
         onClear={() => setFilter((lastFilter = NO_FILTER))}
       />
       {found.map((each) => (
