@@ -16,7 +16,11 @@ export function growthOutcome(
   const hasHeadroom = !isOverloaded && outgrown === undefined;
   const providers = boxes.filter(({ kind }) => kind === "external").map(({ name }) => name);
   const times = Number(atPeakTimes.toPrecision(2)).toLocaleString("en");
-  const limit = `Of the boxes that you sized, ${box} reaches its limit first, at ${times} times today's peak traffic`;
+  const isStated = boxes.find(({ name }) => name === box)?.size?.isStated !== false;
+  const subject = isStated
+    ? `Of the boxes that you sized, ${box}`
+    : `${box}, which I sized for you,`;
+  const limit = `${subject} reaches its limit first, at ${times} times today's peak traffic`;
   const figure = sentences(
     isOverloaded
       ? `${limit}, so it would be at ${percent(GROWTH_FACTOR / atPeakTimes)}.`

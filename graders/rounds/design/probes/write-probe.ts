@@ -93,10 +93,12 @@ export function prediction(
 ): Pick<Probe, "ask" | "scene" | "boxes" | "choices"> {
   const { asksForBox } = adviceOn(id);
   const all = design?.boxes ?? [];
+  // Without a budget, only a box that the candidate has sized can be the first to overload.
+  const needsStatedSize = id === "growth" && design?.budget === undefined;
   const rivals = all
     .filter(
       ({ name, size }) =>
-        !boxes.includes(name) && (id === "growth" ? size?.isStated === true : size !== undefined),
+        !boxes.includes(name) && (needsStatedSize ? size?.isStated === true : size !== undefined),
     )
     .toSorted((a, b) => (b.use ?? 0) - (a.use ?? 0))
     .slice(0, Math.max(1, MAX_CHOICES - boxes.length));

@@ -98,7 +98,7 @@ function costCell(column: Tested, soundTotals: readonly number[]): Cell {
 }
 
 function headroomCell({ design }: Tested): Cell {
-  const { weakest: first, boxes } = design.verdict;
+  const { weakest: first, boxes, budget } = design.verdict;
   if (first === undefined || !hasFinalFigures(design)) return softCell("Not judged");
   return {
     tone: first.atPeakTimes < 1 ? "bad" : undefined,
@@ -106,7 +106,7 @@ function headroomCell({ design }: Tested): Cell {
       <>
         {first.box}
         <small>at {Number(first.atPeakTimes.toPrecision(2)).toLocaleString("en")}× the peak</small>
-        {boxes.some(({ size }) => size?.isStated === false) && (
+        {budget === undefined && boxes.some(({ size }) => size?.isStated === false) && (
           <small>Boxes that kata sized do not count.</small>
         )}
       </>
