@@ -91,7 +91,8 @@ function designGaps({ session, score, open, unasked, repairs }: Review): Gap[] {
   return gaps;
 }
 
-function answerGaps({ discussion }: Review): Gap[] {
+/** The answers that the candidate has rated as weak, the weakest first. */
+export function answerGaps({ discussion }: Review): Gap[] {
   const scoreOf = (question: DiscussionQuestion): number => selfRatedScore(question) ?? 0;
   const isCut = ({ ask }: DiscussionQuestion): number => Number(countWords(ask) > QUOTED_WORDS);
   // Of equally poor answers, the page quotes a question that it has room for.
