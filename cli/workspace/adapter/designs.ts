@@ -1,6 +1,6 @@
 import { z } from "zod";
 import {
-  editionForGuidedWork,
+  editionWithTicks,
   MAX_WORKSHEET_BYTES,
   openSystem,
   systemsInUse,
@@ -47,7 +47,7 @@ export function localDesigns(ctx: LocalContext): DesignsApi {
       const system = await openSystem(ctx.cwd, slug);
       const { groupAsksTicks } = await import("../group/group-asks-ticks.ts");
       const hasTicks = audience === "candidate" && groupAsksTicks(ctx);
-      const edition = hasTicks ? editionForGuidedWork(system.design) : undefined;
+      const edition = hasTicks ? editionWithTicks(system.design) : undefined;
       const sheet = await defaultSheet(ctx, system, audience, {}, edition);
       return pageData(system, audience, sheet);
     }),

@@ -8,7 +8,7 @@ import {
 import {
   adoptEdition,
   createVariant,
-  editionForGuidedWork,
+  editionWithTicks,
   editionNumbered,
   ENGLISH_FORMAT,
   isOutdated,
@@ -99,7 +99,7 @@ function writeTypedCopy(
     hasPractice: true,
     katas: [],
     // This blank has the questions whose ticks the copy must keep.
-    edition: editionForGuidedWork(system.design),
+    edition: editionWithTicks(system.design),
   });
   const text = adoptEdition(
     upgradeSheet(system, sheet, blank),

@@ -9,7 +9,7 @@ import type { Subject } from "../../review/verdict/subject.ts";
 import { parseDesignFile } from "../../sheet/document/parse-worksheet.ts";
 import { assumptionValues } from "../../task/assumption-values.ts";
 import type { Place } from "../../task/definition-text.ts";
-import { editionForGuidedWork } from "../../task/editions/task-in-edition.ts";
+import { editionWithTicks } from "../../task/editions/task-in-edition.ts";
 import type { System } from "../../task/system.ts";
 import { boxSection } from "../box-table.ts";
 import { FIGURE } from "../with-figures.ts";
@@ -20,7 +20,7 @@ export function withComputedFigures(system: System, source: System = system): Sy
   const { design: task } = source;
   if (task === undefined || unfilledFigures(system).length === 0) return system;
   try {
-    const edition = editionForGuidedWork(task);
+    const edition = editionWithTicks(task);
     const subject = subjectFor(source, task, assumptionValues(source), FORMAT_3, edition);
     let ours: Calculation | undefined;
     const measured = { subject, calculate: (): Calculation => (ours ??= sizedAnswer(subject)) };
