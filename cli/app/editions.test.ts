@@ -13,7 +13,8 @@ import { run } from "../terminal/commands/design/grade-command.ts";
 
 const NEWEST = NEWEST_EDITION.number;
 const STATED = `edition: ${NEWEST}\n`;
-const begunNow = adoptEdition(shortenerSheet(), NEWEST_EDITION, SHORTENER);
+/** It has the ticks that earlier editions ask for. */
+const begunNow = adoptEdition(shortenerSheet({ edition: 3 }), NEWEST_EDITION, SHORTENER);
 const begunEarlier = (sheet: string) => sheet.replace(STATED, "");
 /** Its IDs are too long for a short link, which the first edition does not mind. */
 const longIds = begunNow.replace("id=short-random", "id=uuid");

@@ -7,7 +7,7 @@ import {
   reviewWorksheet,
 } from "../../../graders/worksheets/index.ts";
 import { countRepair, parseWorksheet, type Ruling } from "../../../graders/designs/index.ts";
-import { SHORTENER } from "../../../graders/fixtures/round-sheets.ts";
+import { SHORTENER, shortenerSheet } from "../../../graders/fixtures/round-sheets.ts";
 import { sizedShortener } from "../../../graders/fixtures/sized-shortener.ts";
 import { reportPage } from "./report-page.tsx";
 import { worksheetText } from "./worksheet-text.ts";
@@ -44,8 +44,8 @@ describe.for(["terminal", "page"] as const)("the %s", (face) => {
     const text = facesOf(sized(2))[face];
     expect(text).toMatch(
       face === "terminal"
-        ? /Next step\n.*peak \(line \d+\): Web is at 132%/
-        : /Next step✗line \d+ Traffic reaches its peak: Web is at 132%/,
+        ? /Next step\n.*piling up \(line \d+\): Web is at 132%/
+        : /Next step✗line \d+ Links and visitors keep piling up: Web is at 132%/,
     );
     expect(text).not.toMatch(SCORE);
     expect(text.replace(/Challenges[^]*Next step/, "")).not.toContain("✓");
@@ -93,7 +93,7 @@ describe.for(["terminal", "page"] as const)("the %s", (face) => {
 test("a brief report fits on a screen, with the failure and the line that fixes it", () => {
   const { brief } = facesOf(sized(2).replace(/^estimates: .*/m, "skipped: estimates"));
   expect(brief.split("\n").length).toBeLessThanOrEqual(40);
-  expect(brief).toMatch(/failed \[load\][^]*Web is at 132%[^]*\| Web \| service \| 5 \|/);
+  expect(brief).toMatch(/failed \[manyLinks\][^]*Web is at 132%[^]*\| Web \| service \| 5 \|/);
 });
 
 test("a brief report on a pass keeps the gaps and losses, and leaves the steps to --all", () => {
@@ -101,19 +101,21 @@ test("a brief report on a pass keeps the gaps and losses, and leaves the steps t
   const step = /^ +1\. \w+ calls/m;
   expect(terminal).toMatch(step);
   expect(brief).not.toMatch(step);
-  expect(brief).toMatch(/Not checked[^]*\[load\][^]*−\d[^]*--all/);
+  expect(brief).toMatch(/Not checked[^]*\[manyLinks\][^]*−\d[^]*--all/);
 });
 
 test("a dispute in the sheet is shown, and moves the next step on", () => {
-  const { brief } = facesOf(`${sized(2)}\ndispute load: It autoscales\n`);
-  expect(brief).toMatch(/failed \[load\]\n.*It autoscales[^]*Next step\W*You have disputed/);
+  const { brief } = facesOf(`${sized(2)}\ndispute manyLinks: It autoscales\n`);
+  expect(brief).toMatch(/failed \[manyLinks\]\n.*It autoscales[^]*Next step\W*You have disputed/);
 });
 
 test.for([
   ["edition: 3", "6 of 6 challenges passed (edition 3, viralRps=1K/s)"],
   ["edition: 1", "6 of 6 challenges passed (edition 1, viralRps=1K/s)"],
 ] as const)("with %s, the last line is a count that names what differs", ([edition, count]) => {
-  const { brief } = facesOf(sized(9).replace(/^edition: .*/m, edition));
+  const { brief } = facesOf(
+    sizedShortener(9, shortenerSheet({ edition: 3 })).replace(/^edition: .*/m, edition),
+  );
   expect(brief.trimEnd().split("\n").at(-1)).toBe(count);
 });
 

@@ -8,7 +8,7 @@ import { debriefOf } from "./debrief.ts";
 import { levelVerdict } from "./level-verdict.ts";
 import { readResources } from "./read-resources.ts";
 
-const SOUND = sheetWith(SHORTENER, "answer.md", 4);
+const SOUND = sheetWith(SHORTENER, "answer.md");
 const COLLIDING = SOUND.replace(
   /write links \[id=.*?\]/,
   "write links [id=short-hash, mode=overwrite]",

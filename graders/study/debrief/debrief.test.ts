@@ -4,7 +4,7 @@ import { renderMarkdown } from "../../worksheets/index.ts";
 import { createVariant } from "../../designs/task/variant.ts";
 import { loadSystem } from "../../designs/authoring/open/load-system.ts";
 import { PACKAGE_ROOT } from "../../files/package-root.ts";
-import { BLANK_ROUND, SHORTENER, shortenerSheet } from "../../fixtures/round-sheets.ts";
+import { BLANK_ROUND, blankRound, SHORTENER, shortenerSheet } from "../../fixtures/round-sheets.ts";
 import { newSession } from "../../fixtures/typed-session.ts";
 import { gradeSheet } from "../../rounds/design/grade-round.ts";
 import { weakPoints } from "../../rounds/design/probes/weak-points.ts";
@@ -16,6 +16,9 @@ import { readResources } from "./read-resources.ts";
 
 const SOUND = shortenerSheet();
 const ONE_COPY = shortenerSheet({ copies: "1" });
+/** Mock interviews of edition 3 keep their report, which lists checks and not challenges. */
+const SOUND_3 = shortenerSheet({ edition: 3 });
+const ONE_COPY_3 = shortenerSheet({ copies: "1", edition: 3 });
 const RESOURCES = readResources(PACKAGE_ROOT, SHORTENER.slug);
 
 /** A round as earlier releases logged it, with a question about the sheet's weakest point. */
@@ -60,11 +63,20 @@ function found({ details }: Debrief, title: string): readonly string[] {
 describe("the conversation", () => {
   test("seven times Not sure are seven unanswered questions, whatever the points", () => {
     const events = [1, 2, 3, 4, 5, 6, 7].flatMap((n) => asked(`Question ${n}?`, "Not sure."));
-    const { headline, design, conversation, practice } = debriefOf(withEvents(events), SOUND);
-    expect(headline).toBe("Your first design passed. You left 7 questions unanswered.");
+    const { design, conversation, practice, unanswered } = debriefOf(withEvents(events), SOUND);
+    expect(unanswered).toHaveLength(7);
     expect(design.title).toBe("The drawn design");
     expect(conversation.figure).toMatchObject({ count: 0, of: 7 });
     expect(practice).toEqual([]);
+  });
+
+  test("in edition 3, the headline counts the unanswered questions and the self-rated points", () => {
+    const session = withEvents(asked("Why a cache?", "Not sure."));
+    expect(debriefOf(session, SOUND_3).headline).toBe(
+      "Your first design passed. You left 1 question unanswered.",
+    );
+    session.apply(selfRating(session, "Why a cache?", [0, 1, 2]));
+    expect(debriefOf(session, SOUND_3).headline).toContain("your answers made 3 of 3 key points.");
   });
 
   test("a line that kata has not read counts as a reply, and is not called an answer", () => {
@@ -91,7 +103,7 @@ describe("the conversation", () => {
     expect(low.practice[0]?.why).toBe("Self-rated 1 of 3: “Why a cache?”");
     session.apply(selfRating(session, "Why a cache?", [0, 1, 2]));
     const high = debriefOf(session, SOUND);
-    expect(high.headline).toContain("By your own rating, your answers made 3 of 3 key points.");
+    expect(high.conversation.text).toContain("Self-rated: 3 of 3 key points");
     expect(high.practice.map(({ title }) => title)).not.toContain("Caching");
     expect(high.design).toEqual(low.design);
   });
@@ -115,24 +127,29 @@ describe("the conversation", () => {
     const debrief = debriefOf(session, SOUND);
     expect(debrief.unanswered).toEqual([]);
     expect(debrief.discussion).toHaveLength(1);
-    expect(itemsOf(debrief, "Passes")).toContain("Two requests race");
-    expect(itemsOf(debrief, "Correct unaided")).toEqual([]);
+    expect(debrief.challenges?.map(({ state }) => state)).toEqual(Array(6).fill("passed"));
   });
 });
 
-describe("who found what", () => {
+describe("who found what, in edition 3", () => {
+  test("where a person leads, nothing is called unaided", () => {
+    const debrief = debriefOf(newSession({ role: "pair" }, SHORTENER), SOUND_3);
+    expect(itemsOf(debrief, "Passes")).toContain("Two requests race");
+    expect(itemsOf(debrief, "Correct unaided")).toEqual([]);
+  });
+
   test("a test that a lettered question led to is not unaided", () => {
-    const silent = SOUND.replace(", mode=insert", "");
-    const led = debriefOf(round(silent, []), SOUND);
+    const silent = SOUND_3.replace(", mode=insert", "");
+    const led = debriefOf(round(silent, []), SOUND_3);
     expect(found(led, "Correct once prompted")).toContain("Two requests race");
     expect(found(led, "Correct unaided")).not.toContain("Two requests race");
-    const alone = debriefOf(withEvents([]), SOUND);
+    const alone = debriefOf(withEvents([]), SOUND_3);
     expect(found(alone, "Correct unaided")).toContain("Two requests race");
   });
 
   test("tables and ticks that were right before the first question stay unaided", () => {
-    const silent = SOUND.replace(", mode=insert", "");
-    const later = SOUND.replace("apiKey)", "apiKey, plan)");
+    const silent = SOUND_3.replace(", mode=insert", "");
+    const later = SOUND_3.replace("apiKey)", "apiKey, plan)");
     const session = withEvents([
       { kind: "snapshot", of: "unasked", text: silent },
       ...asked("Why a cache?", "It is fast."),
@@ -146,20 +163,23 @@ describe("who found what", () => {
   test("a task's question is listed as a quotation, and not as a bare first sentence", () => {
     const debrief = debriefOf(
       newSession({ role: "pair" }, SHORTENER),
-      shortenerSheet({ isTicked: false }),
+      shortenerSheet({ isTicked: false, edition: 3 }),
     );
     expect(itemsOf(debrief, "Unfinished")[0]).toMatch(/^Your answer to “A visitor .*…”$/);
   });
 
   test("a repair is the candidate's own only if no question was about it", () => {
     const led = debriefOf(
-      round(ONE_COPY, [{ kind: "figure", text: "", isPredicted: true }]),
-      SOUND,
+      round(ONE_COPY_3, [{ kind: "figure", text: "", isPredicted: true }]),
+      SOUND_3,
     );
     expect(itemsOf(led, "Fixed after a question")).toEqual(["A machine dies"]);
     expect(itemsOf(led, "Predictions")).toEqual(["1 of 1 right"]);
     expect(led.headline).toContain("it took the interviewer's questions");
-    const own = debriefOf(withEvents([{ kind: "snapshot", of: "first", text: ONE_COPY }]), SOUND);
+    const own = debriefOf(
+      withEvents([{ kind: "snapshot", of: "first", text: ONE_COPY_3 }]),
+      SOUND_3,
+    );
     expect(itemsOf(own, "Fixed on your own")).toContain("A machine dies");
     expect(itemsOf(own, "Fixed after a question")).toEqual([]);
   });
@@ -167,12 +187,12 @@ describe("who found what", () => {
   test("a question that came from an assistant's wrong drawing is held against nobody", () => {
     const session = withEvents(
       [
-        { kind: "snapshot", of: "first", text: SOUND },
+        { kind: "snapshot", of: "first", text: SOUND_3 },
         { kind: "closed", outcome: "withdrawn", text: "" },
       ],
-      round(ONE_COPY, [{ kind: "figure", text: "", isPredicted: false }]),
+      round(ONE_COPY_3, [{ kind: "figure", text: "", isPredicted: false }]),
     );
-    const titles = debriefOf(session, SOUND).computed.map(({ title }) => title);
+    const titles = debriefOf(session, SOUND_3).computed.map(({ title }) => title);
     expect(titles).not.toContain("Fixed after a question");
     expect(titles).not.toContain("Predictions");
   });
@@ -188,8 +208,18 @@ describe("who found what", () => {
   });
 });
 
-test("empty parts are named, and so is the load of a design that is not whole", () => {
+test("the load of a design that is not whole is named as not judged", () => {
   const unfinished = SOUND.replace("\nWeb->>MySQL: write links [id=short-random, mode=insert]", "");
+  expect(debriefOf(withEvents([]), unfinished).notJudged).toContain(
+    "Load and failures, which kata computes only once the required requests work.",
+  );
+});
+
+test("in edition 3, empty parts are named, and so is the load of a design that is not whole", () => {
+  const unfinished = SOUND_3.replace(
+    "\nWeb->>MySQL: write links [id=short-random, mode=insert]",
+    "",
+  );
   expect(debriefOf(withEvents([]), unfinished).notJudged.slice(-2)).toEqual([
     "Load and failures, which kata computes only once the required requests work.",
     "Left empty on the worksheet: requirements, decisions, bottlenecks.",
@@ -211,14 +241,18 @@ test("a design that kata does not compute is not said to hold up", () => {
 describe("the things to practice", () => {
   test("lead to the stage that teaches a fault", () => {
     const colliding = SOUND.replace("mode=insert", "mode=overwrite");
-    const [first] = debriefOf(withEvents([]), colliding, RESOURCES).practice;
+    const [first] = debriefOf(
+      newSession({ role: "pair" }, SHORTENER),
+      colliding,
+      RESOURCES,
+    ).practice;
     const number = first?.place.kind === "stage" ? first.place.number : 0;
     expect(RESOURCES.stages[number - 1]?.rules).toContain("id-collision");
     expect(first?.command).toBe(`kata worksheet walk-through url-shortener --stage ${number}`);
   });
 
-  test("have a kata only for somebody with a coding round", () => {
-    const bad = ONE_COPY.replace("mode=insert", "mode=overwrite").replace("| 30 |", "| 2 |");
+  test("in edition 3, have a kata only for somebody with a coding round", () => {
+    const bad = ONE_COPY_3.replace("mode=insert", "mode=overwrite").replace("| 30 |", "| 2 |");
     const kinds = (hasCodingRound: boolean, more = {}) =>
       debriefOf(withEvents([]), bad, { stages: [], hasCodingRound, ...more }).practice.map(
         ({ place }) => place.kind,
@@ -248,29 +282,53 @@ test("an overload that only the twist causes is listed apart, and the estimates 
   expect(itemsOf(debrief, "Estimates")).toEqual(["3 of 3 about right"]);
 });
 
-test("a score from before the twist comes with the faults of that sheet", () => {
+test("a score from before the twist comes with the challenges of that sheet", () => {
   const events = [
     { kind: "snapshot", of: "twist", text: ONE_COPY },
     { kind: "twist", index: 0 },
   ] as const;
   const session = withEvents(events, newSession({ role: "friend" }, SHORTENER));
-  const debrief = debriefOf(session, BLANK_ROUND, RESOURCES);
+  const { challenges } = debriefOf(session, BLANK_ROUND, RESOURCES);
+  expect(challenges?.filter(({ state }) => state !== "passed")).toMatchObject([
+    { id: "machineDies", state: "failed" },
+  ]);
+});
+
+test("in edition 3, a score from before the twist comes with the faults of that sheet", () => {
+  const events = [
+    { kind: "snapshot", of: "twist", text: ONE_COPY_3 },
+    { kind: "twist", index: 0 },
+  ] as const;
+  const session = withEvents(events, newSession({ role: "friend" }, SHORTENER));
+  const debrief = debriefOf(session, blankRound(3), RESOURCES);
   expect(itemsOf(debrief, "Open before the twist")).toEqual(["A machine dies"]);
 });
 
-test("a fault that only changes its name, or hides behind a question, is not listed as fixed", () => {
+test("a challenge whose fault only changes its name, or is no longer stated, is not fixed", () => {
+  const fixed = (first: string, final: string): string[] => {
+    const session = withEvents([{ kind: "snapshot", of: "first", text: first }]);
+    const { challenges = [] } = debriefOf(session, final);
+    return challenges.flatMap(({ id, state }) => (state === "fixed" ? id : []));
+  };
+  expect(fixed(ONE_COPY, ONE_COPY.replaceAll("MySQL", "Postgres"))).toEqual([]);
+  const overwriting = SOUND.replace("mode=insert", "mode=overwrite");
+  expect(fixed(overwriting, SOUND)).toEqual(["sameKey"]);
+  expect(fixed(overwriting, SOUND.replace(", mode=insert", ""))).toEqual([]);
+});
+
+test("in edition 3, a fault that only changes its name, or hides behind a question, is not listed as fixed", () => {
   const fixed = (first: string, final: string): readonly string[] => {
     const session = withEvents([{ kind: "snapshot", of: "first", text: first }]);
     return itemsOf(debriefOf(session, final), "Fixed on your own");
   };
-  expect(fixed(ONE_COPY, ONE_COPY.replaceAll("MySQL", "Postgres"))).toEqual([]);
-  const overwriting = SOUND.replace("mode=insert", "mode=overwrite");
-  expect(fixed(overwriting, SOUND)).toHaveLength(1);
-  expect(fixed(overwriting, SOUND.replace(", mode=insert", ""))).toEqual([]);
+  expect(fixed(ONE_COPY_3, ONE_COPY_3.replaceAll("MySQL", "Postgres"))).toEqual([]);
+  const overwriting = SOUND_3.replace("mode=insert", "mode=overwrite");
+  expect(fixed(overwriting, SOUND_3)).toHaveLength(1);
+  expect(fixed(overwriting, SOUND_3.replace(", mode=insert", ""))).toEqual([]);
 });
 
-test("an open question is the candidate's only once it has been asked", () => {
-  const silent = shortenerSheet({ isTicked: false }).replace(", mode=insert", "");
+test("in edition 3, an open question is the candidate's only once it has been asked", () => {
+  const silent = shortenerSheet({ isTicked: false, edition: 3 }).replace(", mode=insert", "");
   const early = debriefOf(withEvents([]), silent);
   expect(early.headline).toContain("before the interviewer had asked enough");
   expect(early.computed.filter(({ tone }) => tone === "bad")).toEqual([]);

@@ -3,9 +3,9 @@ import { join } from "node:path";
 import { expect, test } from "vitest";
 import { PACKAGE_ROOT } from "../../files/package-root.ts";
 import { folderWith } from "../../fixtures/folder-with.ts";
-import { BLANK_ROUND, SHORTENER } from "../../fixtures/round-sheets.ts";
+import { BLANK_ROUND, SHORTENER, shortenerSheet } from "../../fixtures/round-sheets.ts";
 import { newSession } from "../../fixtures/typed-session.ts";
-import { SHEET } from "../../fixtures/whole-shortener.ts";
+import { SHEET, wholeSheet } from "../../fixtures/whole-shortener.ts";
 import type { Context } from "../../model/context.ts";
 import { appendReview } from "../cards/review-log.ts";
 import { logDrillAnswer } from "../drills/drill-log.ts";
@@ -16,6 +16,7 @@ import { readReadiness, withCardQuestions } from "./read-readiness.ts";
 
 const system = "url-shortener";
 const COLLIDING = SHEET.replace("mode=insert", "mode=overwrite");
+const OF_EDITION_3 = wholeSheet(3);
 const LOG = ".kata/first-designs.ndjson";
 
 /** Each look at the clock is a second later. */
@@ -63,7 +64,7 @@ test("a fix does not hide the first mistake, and a second try counts for half", 
   begin();
   await draw(SHEET);
   expect(await evidence("races")).toMatchObject([
-    { score: 1, weight: 0.5, discounts: ["untimed", "repeat", "few-checks"] },
+    { score: 1, weight: 1, discounts: ["untimed", "repeat"] },
     first,
   ]);
 });
@@ -72,7 +73,7 @@ test("a pass counts only while the sheet bears it out, and gives way to a later 
   const { begin, draw, evidence } = user();
   begin();
   await draw(SHEET);
-  await draw(SHEET.replace(", mode=insert", ""));
+  await draw(SHEET.replace("Web->>MySQL: read clicks\n", ""));
   expect(await evidence("races")).toEqual([]);
   await draw(SHEET);
   await draw(BLANK_ROUND);
@@ -82,14 +83,23 @@ test("a pass counts only while the sheet bears it out, and gives way to a later 
   expect(await evidence("races")).toMatchObject([{ score: 0, trials: [{ rule: "id-collision" }] }]);
 });
 
-test("a design weighs less until all of its requests are drawn", async () => {
+test("a mock interview's design weighs less until its optional requests are drawn", async () => {
   const { begin, draw, evidence } = user();
   begin();
-  await draw(SHEET.replace("Web->>MySQL: read clicks\n", ""));
+  await draw(shortenerSheet().replace("Client->>Web: stats\nWeb->>MySQL: read clicks\n", ""));
+  expect(await evidence("races")).toMatchObject([{ weight: 1, discounts: ["untimed", "partial"] }]);
+  await draw(SHEET);
+  expect(await evidence("races")).toMatchObject([{ weight: 2 }]);
+});
+
+test("in edition 3, a design weighs less until all of its requests are drawn", async () => {
+  const { begin, draw, evidence } = user();
+  begin();
+  await draw(OF_EDITION_3.replace("Web->>MySQL: read clicks\n", ""));
   expect(await evidence("races")).toMatchObject([
     { weight: 0.5, discounts: ["untimed", "partial", "few-checks"] },
   ]);
-  await draw(SHEET);
+  await draw(OF_EDITION_3);
   expect(await evidence("races")).toMatchObject([{ weight: 1 }]);
 });
 
@@ -105,13 +115,11 @@ test("one mistake caps a design's score, however much else it got right", async 
 test("only what is drawn after a look at our answer counts for less", async () => {
   const { ctx, cwd, begin, draw, evidence } = user();
   begin();
-  await draw(SHEET.replace(", mode=insert", ""));
+  await draw(SHEET.replace(" [spread=dns]", ""));
   recordAnswerSeen(ctx, cwd, system);
   await draw(SHEET);
   expect(await evidence("caching")).toMatchObject([{ discounts: ["untimed"] }]);
-  expect(await evidence("races")).toMatchObject([
-    { discounts: ["untimed", "answer-seen", "few-checks"] },
-  ]);
+  expect(await evidence("bottlenecks")).toMatchObject([{ discounts: ["untimed", "answer-seen"] }]);
 });
 
 test("a sheet from before the log counts as revised, on the day of its last edit, and is judged once", async () => {
@@ -121,9 +129,7 @@ test("a sheet from before the log counts as revised, on the day of its last edit
   });
   const edited = new Date(2026, 11, 20, 12);
   utimesSync(join(cwd, "worksheets", `${system}.md`), edited, edited);
-  const expected = [
-    { date: "2026-12-20", weight: 0.5, discounts: ["untimed", "revised", "few-checks"] },
-  ];
+  const expected = [{ date: "2026-12-20", weight: 1, discounts: ["untimed", "revised"] }];
   expect(await evidence("races")).toMatchObject(expected);
   appendFileSync(join(cwd, "worksheets", `${system}.md`), "\n");
   expect(await evidence("races")).toMatchObject(expected);

@@ -6,7 +6,7 @@ import { gatesOf, judgeToy } from "../../../fixtures/toy-design.ts";
 import { answered, judge } from "../../../fixtures/whole-shortener.ts";
 
 describe("in a mock interview of edition 3, clients that call a service directly", () => {
-  const direct = shortenerSheet().replace(" [spread=dns]", "");
+  const direct = shortenerSheet({ edition: 3 }).replace(" [spread=dns]", "");
 
   test("are asked about once, and calls between services never", () => {
     expect(judge(direct, 3).questions.map(({ rule }) => rule)).toEqual(["ask-what-spreads"]);

@@ -22,7 +22,7 @@ import { viewSheet } from "../sheet-view.ts";
 
 const SYSTEM = loadSystem(PACKAGE_ROOT, "uber");
 /** Our design without the guard of its first offer. */
-const SILENT = roundSheet(SYSTEM, sheetWith(SYSTEM, "answer.md", 4)).replace(
+const SILENT = roundSheet(SYSTEM, sheetWith(SYSTEM, "answer.md")).replace(
   /(?<=Matcher->>Trips DB: write assignments) \[.*/,
   "",
 );

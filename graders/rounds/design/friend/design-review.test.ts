@@ -14,7 +14,10 @@ const session = () => newSession({ role: "friend" }, SHORTENER);
 const FRAGILE = shortenerSheet({ copies: "1", isTicked: false });
 
 test("a design from an earlier release is reviewed by its own edition's challenges", () => {
-  const { steps } = reviewDesign(session(), FRAGILE.replace(/^edition: \d+/m, "edition: 3"));
+  const { steps } = reviewDesign(
+    session(),
+    shortenerSheet({ copies: "1", isTicked: false, edition: 3 }),
+  );
   const failed = steps.find(({ state }) => state === "failed");
   expect(failed?.facts?.join()).toContain("MySQL");
   expect(failed?.say).not.toContain("MySQL");
@@ -39,15 +42,15 @@ test("an empty board raises no question", () => {
 
 test("a design gives each challenge its state, and adds no step", () => {
   const { steps } = interviewGuide(session());
-  const blank = renderBlank(createVariant(SHORTENER), 4);
-  const review = reviewDesign(session(), ownLines(sheetWith(SHORTENER, "answer.md", 4), blank));
+  const blank = renderBlank(createVariant(SHORTENER));
+  const review = reviewDesign(session(), ownLines(sheetWith(SHORTENER, "answer.md"), blank));
   const tailored = tailorScript(steps, review);
   expect(tailored.map(({ id }) => id)).toEqual(steps.map(({ id }) => id));
   expect(tailored.flatMap(({ state }) => state ?? [])).toEqual(Array(6).fill("passed"));
 });
 
 test.each([FRAGILE, shortenerSheet()])("a sheet's own lines are graded like all of it", (sheet) => {
-  const short = ownLines(sheet, renderBlank(createVariant(SHORTENER), 3));
+  const short = ownLines(sheet, renderBlank(createVariant(SHORTENER)));
   expect(short.length).toBeLessThan(2500);
   expect(gradeNow(session(), short).total).toEqual(gradeNow(session(), sheet).total);
   expect(reviewDesign(session(), short)).toEqual(reviewDesign(session(), sheet));

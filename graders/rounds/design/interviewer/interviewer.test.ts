@@ -50,7 +50,7 @@ describe("about a design", () => {
     expect(
       events.filter(({ kind }) => ["probe", "figure", "closed"].includes(kind)).slice(0, 3),
     ).toMatchObject([
-      { probe: { entry: "failover", boxes: ["MySQL"] } },
+      { probe: { entry: "machineDies", boxes: ["MySQL"] } },
       { isPredicted: true },
       { outcome: "fixed", at: 4.5 * MINUTE },
     ]);
@@ -91,30 +91,47 @@ describe("about a design", () => {
     const { said, events } = await hold(
       [
         [1, "ready"],
-        [2, "web"],
+        [2, "counter"],
         [3, "more servers"],
         [4, "time"],
       ],
       SOUND,
     );
-    expect(said[0]).toBe("What gives way first at ten times the traffic: Web, Redis or MySQL?");
-    // MySQL is fuller today, but its batched writes do not grow with the traffic.
-    expect(said[1]).toMatch(/^Yes, Web\. .* at 11 times today's peak traffic/);
+    expect(said[0]).toBe(
+      "What gives way first at ten times the traffic: Web, Redis, MySQL, Kafka or Counter?",
+    );
+    expect(said[1]).toMatch(
+      /^Yes, Counter\. Counter, which I sized for you, .* 9\.9 times today's peak/,
+    );
     expect(events.find(({ kind }) => kind === "twist")?.at).toBe(3.5 * MINUTE);
     expect(said.at(-1)).toMatch(/^A requirement changes: .*What does that change in your design\?/);
   });
 
-  test("it asks for a missing size before it judges, and the first design has that size", async () => {
+  test("in edition 3, the question about growth is only about the boxes that the candidate sized", async () => {
+    const lines: Line[] = [
+      [1, "ready"],
+      [2, "web"],
+    ];
+    const { said } = await hold(lines, shortenerSheet({ edition: 3 }));
+    expect(said[0]).toBe("What gives way first at ten times the traffic: Web, Redis or MySQL?");
+    // MySQL is fuller today, but its batched writes do not grow with the traffic.
+    expect(said[1]).toMatch(/^Yes, Web\. .* at 11 times today's peak traffic/);
+  });
+
+  test("in edition 3, it asks for a missing size before it judges, and the first design has that size", async () => {
+    const sound = shortenerSheet({ edition: 3 });
     const { said, session } = await hold(
       [
         [1, "ready"],
-        [2, { sheet: SOUND }],
+        [2, { sheet: sound }],
         [3, "time"],
       ],
-      shortenerSheet({ copies: "" }).replace("| 30 |", "| |").replace("| 1 | 2 |", "| | |"),
+      shortenerSheet({ copies: "", edition: 3 })
+        .replace("| 30 |", "| |")
+        .replace("| 1 | 2 |", "| | |"),
     );
     expect(said[0]).toMatch(/Web .* How many machines does it need\?$/);
-    expect(scoreRound(session, SOUND).first?.design?.missedGates).toEqual([]);
+    expect(scoreRound(session, sound).first?.design?.missedGates).toEqual([]);
   });
 
   test("a hint is about the open question", async () => {
@@ -136,7 +153,7 @@ describe("about a design", () => {
     expect(score.first!.total.points).toBeLessThan(score.points);
     expect(part("First and final design")).toMatch(/"MySQL","sql 1 × 1, \d+% at peak","sql 1 × 3/);
 
-    expect(part("Questions and answers")).toMatch(/more replicas.*","Every box needs a replica/);
+    expect(part("Questions and answers")).toMatch(/more replicas.*","An owner may print a link/);
   });
 
   test("the log alone restores the conversation", async () => {
@@ -213,7 +230,7 @@ describe("estimates", () => {
     expect(completeSheet(session, edited)).toBe(edited);
   });
 
-  test("the sheet explains the IDs that its task uses", () => {
+  test("in edition 3, the sheet explains the IDs that its task uses", () => {
     const system = loadSystem(PACKAGE_ROOT, "uber");
     const variant = createVariant(system);
     const sheet = roundSheet(

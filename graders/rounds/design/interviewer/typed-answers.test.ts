@@ -96,8 +96,8 @@ test("a table that is pasted into a terminal arrives line by line", async () => 
   );
 });
 
-test("a box that no traffic fills gets no question about growth", () => {
-  const sheet = shortenerSheet()
+test("in edition 3, a box that no traffic fills gets no question about growth", () => {
+  const sheet = shortenerSheet({ edition: 3 })
     .replace("| 30 |", "| |")
     .replace("| 1 | 2 |", "| | |")
     .replace("| Kafka |", "| Counts | sql | | 1 | 3 | |\n| Kafka |")
@@ -113,8 +113,11 @@ test("a sentence that names a box is no prediction, and its number is", async ()
   const round = begin(shortenerSheet());
   await round.passUntil("growth");
   await round.say("The database, I think, since Web is stateless");
-  expect(round.floor().awaited).toEqual({ kind: "pick", options: ["Web", "Redis", "MySQL"] });
-  expect(await round.say("4")).toBe("(idle)");
+  expect(round.floor().awaited).toEqual({
+    kind: "pick",
+    options: ["Web", "Redis", "MySQL", "Kafka", "Counter"],
+  });
+  expect(await round.say("6")).toBe("(idle)");
   expect(await round.say("3")).toMatch(/^It is not MySQL/);
 });
 
@@ -160,9 +163,11 @@ test("after the last estimate the floor says how to go on, and an empty part is 
   expect(round.session.section.id).toBe("api");
 });
 
-test("a bare number answers the question about machines, and is graded", async () => {
+test("in edition 3, a bare number answers the question about machines, and is graded", async () => {
   const round = begin(
-    shortenerSheet({ copies: "" }).replace("| 30 |", "| |").replace("| 1 | 2 |", "| | |"),
+    shortenerSheet({ copies: "", edition: 3 })
+      .replace("| 30 |", "| |")
+      .replace("| 1 | 2 |", "| | |"),
   );
   await round.passUntil("entry.load");
   await round.say("6");
@@ -171,14 +176,17 @@ test("a bare number answers the question about machines, and is graded", async (
 
 test("a store's size takes its units", async () => {
   const round = begin(unsizedShortenerSheet());
-  await round.passUntil("entry.load");
+  await round.passUntil("entry.manyLinks");
   await round.say("3 replicas", "mysql: 4 shards and partition key key");
   expect(round.sheet).toContain("| MySQL | sql | | 4 | 3 | key |");
 });
 
-test("a question that alone keeps the design from a pass comes before the end, and its first answer counts", async () => {
+test("in edition 3, a question that alone keeps the design from a pass comes before the end, and its first answer counts", async () => {
   const round = begin(
-    shortenerSheet({ isTicked: false }).replace("[ ] a. The cached", "[x] a. The cached"),
+    shortenerSheet({ isTicked: false, edition: 3 }).replace(
+      "[ ] a. The cached",
+      "[x] a. The cached",
+    ),
   );
   await round.say("/done", "1", "3");
   const { first, final } = scoreRound(round.session, round.sheet);
@@ -206,8 +214,8 @@ test("a line in English is cleared up first, and keeps its words", async () => {
   expect(round.sheet).toContain("write links [] INSERT the link");
 });
 
-test("the open question of an older log takes its option, and the challenges follow", async () => {
-  const round = begin(shortenerSheet().replace(", mode=insert", ""));
+test("in edition 3, the open question of an older log takes its option, and the challenges follow", async () => {
+  const round = begin(shortenerSheet({ edition: 3 }).replace(", mode=insert", ""));
   const { session } = round;
   const { key } = weakPoints(gradeNow(session, round.sheet))[0]!;
   const probe = {
@@ -223,6 +231,6 @@ test("the open question of an older log takes its option, and the challenges fol
   session.apply({ at: 0, kind: "snapshot", of: "unasked", text: round.sheet });
   session.apply({ at: 0, kind: "probe", probe });
   await round.say("2");
-  expect(firstSheet(session, round.sheet)).toBe(shortenerSheet());
+  expect(firstSheet(session, round.sheet)).toBe(shortenerSheet({ edition: 3 }));
   expect(session.open?.probe.entry).toBe("load");
 });

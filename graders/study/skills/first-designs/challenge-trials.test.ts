@@ -5,13 +5,10 @@ import { PACKAGE_ROOT } from "../../../files/package-root.ts";
 import { defaultSubject } from "../../../fixtures/default-subject.ts";
 import { folderWith } from "../../../fixtures/folder-with.ts";
 import { SHORTENER } from "../../../fixtures/round-sheets.ts";
-import { SHEET } from "../../../fixtures/whole-shortener.ts";
+import { SHEET, wholeSheet } from "../../../fixtures/whole-shortener.ts";
 import { readReadiness, recordSheet } from "../../index.ts";
 import { judgeSheet } from "./judge-sheet.ts";
 import { skipEstimates } from "../../../designs/sheet/edit/edit-front-matter.ts";
-
-const inEdition = (edition: number): string =>
-  SHEET.replace(/^edition: .*/m, `edition: ${edition}`);
 
 function raceIn(edition: number): string {
   const { task } = defaultSubject(SHORTENER, SHORTENER.design, edition);
@@ -42,32 +39,31 @@ test.for([
   ["failed", ", mode=overwrite", [0]],
   ["needs an answer", "", [0.5]],
 ] as const)("a challenge that %s replaces the trials of its checks", ([, mode, scores]) => {
-  const sheet = parseWorksheet(inEdition(4).replace(", mode=insert", mode));
+  const sheet = parseWorksheet(SHEET.replace(", mode=insert", mode));
   const trials = judgeSheet(SHORTENER, sheet, true).trials.filter(({ skill }) => skill === "races");
   expect(trials).toMatchObject(scores.map((score) => ({ id: `challenge.${raceIn(4)}`, score })));
 });
 
 test.for([3, 4])("in edition %i, help halves the evidence of its skill only", async (edition) => {
-  const { races, ...others } = await evidenceAfter(inEdition(edition));
+  const { races, ...others } = await evidenceAfter(wholeSheet(edition));
   const helped = await evidenceAfter(
-    `${inEdition(edition)}\n## Challenges\n\nhelp ${raceIn(edition)}\n`,
+    `${wholeSheet(edition)}\n## Challenges\n\nhelp ${raceIn(edition)}\n`,
   );
   expect(helped).toMatchObject({ ...others, races: { score: 1, weight: races!.weight / 2 } });
 });
 
 test("a mistake counts once if its sheet moves to edition 4", async () => {
-  const texts = [3, 4].map((it) => inEdition(it).replace("mode=insert", "mode=overwrite"));
+  const texts = [3, 4].map((it) => wholeSheet(it).replace("mode=insert", "mode=overwrite"));
   expect((await evidenceAfter(...texts))["races"]?.trials).toMatchObject([{ score: 0 }]);
 });
 
-const SOUND = inEdition(4);
-const SILENT = SOUND.replace(", mode=insert", "");
-const RACING = SOUND.replace("mode=insert", "mode=overwrite");
+const SILENT = SHEET.replace(", mode=insert", "");
+const RACING = SHEET.replace("mode=insert", "mode=overwrite");
 
 test.for([
-  [[SILENT, SOUND], 0.5, true],
-  [[SILENT, RACING, SOUND], 0, true],
-  [[RACING, SOUND, SILENT], 0, undefined],
+  [[SILENT, SHEET], 0.5, true],
+  [[SILENT, RACING, SHEET], 0, true],
+  [[RACING, SHEET, SILENT], 0, undefined],
 ] as const)(
   "a race keeps its worst score, and says whether it is fixed: %#",
   async ([texts, score, isFixed]) => {
@@ -81,21 +77,21 @@ test("a challenge that passed with help brings its skill back in the drills", as
   const focusAfter = async (...texts: string[]) =>
     (await readinessAfter(...texts.map((it) => it.replace(/40\/s|6 TB|35 GB/g, "999$&")))).focus
       .tomorrow;
-  const helped = `${SOUND}\n## Challenges\n\nhelp ${raceIn(4)}\n`;
-  expect(await focusAfter(SILENT, SOUND)).toBe("estimating");
+  const helped = `${SHEET}\n## Challenges\n\nhelp ${raceIn(4)}\n`;
+  expect(await focusAfter(SILENT, SHEET)).toBe("estimating");
   expect(await focusAfter(SILENT, helped)).toBe("races");
   expect(await focusAfter(helped)).toBe("races");
 });
 
 test("the estimates that were answered count, although others were skipped", async () => {
-  const { estimating } = await evidenceAfter(skipEstimates(SOUND.replace("35 GB", "")));
+  const { estimating } = await evidenceAfter(skipEstimates(SHEET.replace("35 GB", "")));
   expect(estimating?.trials).toHaveLength(2);
 });
 
 test("an operation that was corrected after the first review is marked as fixed", async () => {
   const { apis } = await evidenceAfter(
-    SOUND.replace("201 {key}", "204\n// createUrl: the short URL is missing"),
-    SOUND,
+    SHEET.replace("201 {key}", "204\n// createUrl: the short URL is missing"),
+    SHEET,
   );
   expect(apis?.trials?.filter(({ score }) => score < 1)).toMatchObject([{ isFixed: true }]);
 });

@@ -3,7 +3,7 @@ import { renderMarkdown } from "../../../worksheets/render-markdown.ts";
 import { createVariant } from "../../../designs/task/variant.ts";
 import { parseWorksheet } from "../../../designs/sheet/document/parse-worksheet.ts";
 import { BLANK_ROUND, SHORTENER, shortenerSheet } from "../../../fixtures/round-sheets.ts";
-import { SHEET } from "../../../fixtures/whole-shortener.ts";
+import { SHEET, wholeSheet } from "../../../fixtures/whole-shortener.ts";
 import { editSketch } from "../../../designs/index.ts";
 import { inferredLines } from "./inferred-lines.ts";
 import { judgeSheet } from "./judge-sheet.ts";
@@ -27,8 +27,13 @@ test("a blank sheet puts nothing to the test", () => {
   expect(resultsOf(BLANK_ROUND, true)).toEqual({});
 });
 
-test("a design keeps only the rules that it could have broken", () => {
-  const results = resultsOf(SHEET);
+test("a design that is handed in has a trial for each challenge", () => {
+  const challenges = SHORTENER.design!.challenges!.map(({ id }) => [`challenge.${id}`, 1]);
+  expect(resultsOf(SHEET, true)).toMatchObject(Object.fromEntries(challenges));
+});
+
+test("in edition 3, a design keeps only the rules that it could have broken", () => {
+  const results = resultsOf(wholeSheet(3));
   expect(results).toMatchObject({
     "request.shorten races": 1,
     "request.redirect caching": 1,
@@ -41,32 +46,42 @@ test("a design keeps only the rules that it could have broken", () => {
 
 test("a wrong answer at a step counts as soon as its request is complete, and only for its own skill", () => {
   const alone = resultsOf(withOnly(COLLIDING, /shorten|id=/));
-  expect(alone["request.shorten races"]).toBe("id-collision");
-  expect(alone).not.toHaveProperty("peak");
-  expect(resultsOf(COLLIDING)).toMatchObject({ "request.redirect caching": 1, machine: 1 });
+  expect(alone["challenge.sameKey"]).toBe("id-collision");
+  expect(alone).not.toHaveProperty(["challenge.manyLinks"]);
+  expect(resultsOf(COLLIDING)).toMatchObject({ "challenge.deadLink": 1, "challenge.clicks": 1 });
 });
 
-test("a question that is still open is neither kept nor broken", () => {
-  expect(resultsOf(SHEET.replace(", mode=insert", ""), true)).not.toHaveProperty([
+test("in edition 3, a question that is still open is neither kept nor broken", () => {
+  expect(resultsOf(wholeSheet(3).replace(", mode=insert", ""), true)).not.toHaveProperty([
     "request.shorten races",
   ]);
 });
 
 test("a value that kata assumes is not the author's choice", () => {
-  expect(resultsOf(SHEET, true)).toHaveProperty("entry", 1);
-  expect(resultsOf(SHEET.replace(" [spread=dns]", ""), true)).not.toHaveProperty("entry");
+  expect(resultsOf(SHEET, true)).toHaveProperty(["challenge.manyLinks"], 1);
+  expect(resultsOf(SHEET.replace(" [spread=dns]", ""), true)).not.toHaveProperty([
+    "challenge.manyLinks",
+  ]);
 });
 
 test("a missing step counts only once the finished design is handed in", () => {
-  expect(resultsOf(UNCLEARED)).not.toHaveProperty(["request.redirect caching"]);
-  expect(resultsOf(UNCLEARED, true)["request.redirect caching"]).toBe("stale-cache");
+  expect(resultsOf(UNCLEARED)).not.toHaveProperty(["challenge.deadLink"]);
+  expect(resultsOf(UNCLEARED, true)["challenge.deadLink"]).toBe("stale-cache");
   const unfinished = UNCLEARED.replace("Web->>MySQL: read clicks\n", "");
-  expect(resultsOf(unfinished, true)).not.toHaveProperty(["request.redirect caching"]);
+  expect(resultsOf(unfinished, true)).not.toHaveProperty(["challenge.deadLink"]);
 });
 
-test("sizes that kata has chosen prove nothing, and a single replica is a mistake", () => {
-  expect(resultsOf(shortenerSheet({ copies: "" }))).not.toHaveProperty("machine");
-  expect(resultsOf(shortenerSheet({ copies: "1" }))["machine"]).toBe("single-machine-loses-data");
+test("a single replica is a mistake", () => {
+  expect(resultsOf(shortenerSheet({ copies: "1" }))["challenge.machineDies"]).toBe(
+    "single-machine-loses-data",
+  );
+});
+
+test("in edition 3, sizes that kata has chosen prove nothing, and a single replica is a mistake", () => {
+  expect(resultsOf(shortenerSheet({ copies: "", edition: 3 }))).not.toHaveProperty("machine");
+  expect(resultsOf(shortenerSheet({ copies: "1", edition: 3 }))["machine"]).toBe(
+    "single-machine-loses-data",
+  );
 });
 
 test("a slip of notation leaves the design without any trial", () => {
@@ -78,8 +93,8 @@ test("a slip of notation leaves the design without any trial", () => {
 
 test("an overload in a first sketch is no mistake", () => {
   const guided = withOnly(SHEET, /: redirect|MySQL: read links/).replace("| 30 |", "| 1 |");
-  expect(resultsOf(guided)).not.toHaveProperty("peak");
-  expect(resultsOf(SHEET.replace("| 30 |", "| 1 |"))["peak"]).toBe("box-overloaded");
+  expect(resultsOf(guided)).not.toHaveProperty(["challenge.manyLinks"]);
+  expect(resultsOf(SHEET.replace("| 30 |", "| 1 |"))["challenge.manyLinks"]).toBe("box-overloaded");
 });
 
 test("an estimate counts by how near it is, and one that cannot be read does not count", () => {
@@ -121,5 +136,7 @@ test("only a sheet that was drawn on the board has inferred steps", () => {
 
 test("an overload is no mistake while a question about a request is open", () => {
   const small = SHEET.replace("| 30 |", "| 1 |");
-  expect(resultsOf(small.replace(", mode=insert", ""), true)).not.toHaveProperty("peak");
+  expect(resultsOf(small.replace(", mode=insert", ""), true)).not.toHaveProperty([
+    "challenge.manyLinks",
+  ]);
 });

@@ -75,7 +75,7 @@ test.each(SYSTEM_SLUGS)(
     const files = designFiles(slug);
     for (const file of IS_SWEEP ? files : [files[seededNumber(1, slug) % files.length]!]) {
       const seed = seededNumber(2, slug + file);
-      const sheet = sheetWith(system, file, system.design!.edition);
+      const sheet = sheetWith(system, file);
       const setup = { seed, level: LEVELS[seed % 3]!, minutes: 35 };
       const session = await hurriedRound(system, sheet, setup);
       expect(session.isDone, file).toBe(true);
