@@ -87,7 +87,7 @@ test("a review gets the terminal's grade, and no answer sheet", async () => {
   });
   const grade = await assistant.call("compute");
   expect(grade).toContain("no second replica");
-  expect(grade).toMatch(/Next step\n.*Machines fail/);
+  expect(grade).toMatch(/Next step\n.*A machine dies/);
   expect(grade).not.toMatch(/\d of 100|\/60/);
   expect(await assistant.call("compute", { whatIf: { lostMachines: ["MySQL"] } })).toContain(
     "MySQL is down. That prevents a pass.",

@@ -223,8 +223,6 @@ describe("designs in the app", IN_BROWSER, () => {
     expect(faults).toEqual([]);
 
     await press(candidate, "End the interview");
-    await candidate.locator("summary", { hasText: "the redirect answer" }).click();
-    await candidate.getByRole("radio", { name: /302, with/ }).waitFor();
     await press(candidate, "See my report");
     await paste(candidate, "Paste your friend's feedback here", feedback);
     await candidate.getByText("<b>Clear</b> talk").waitFor();

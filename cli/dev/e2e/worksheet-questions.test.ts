@@ -45,11 +45,11 @@ test.each([
 test("--learn records help once, and only for a challenge that has not passed", async () => {
   save(SILENT);
   const runs = [];
-  for (const id of ["load", "race", "race", "racy"])
+  for (const id of ["manyLinks", "sameKey", "sameKey", "racy"])
     runs.push(await runCli(dir, [...GRADE, "--learn", id]));
   expect(runs.map(({ code }) => code)).toEqual([1, 1, 1, 2]);
   expect(runs[1]!.stdout).toContain("conditional write");
-  expect(saved()).toBe(`${SILENT}\n\n## Challenges\n\nhelp race\n`);
+  expect(saved()).toBe(`${SILENT}\n\n## Challenges\n\nhelp sameKey\n`);
 });
 
 describe.runIf(HAS_TERMINAL)("in a terminal", () => {
