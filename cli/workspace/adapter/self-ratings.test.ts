@@ -71,7 +71,7 @@ test.runIf(HAS_TERMINAL)("the terminal rates the answers later", async ({ onTest
   const { name } = await endedRound();
   const cli = new LiveCli(name, ["mock", "--report"], {}, "terminal");
   onTestFinished(() => cli.stop());
-  await cli.read(/What to practice[^]*Enter\s+starts/);
+  await cli.read(/Challenges[^]*Enter\s+starts/);
   cli.type("\n");
   await cli.read(/Your answer\S*\s+Not sure\.[^]*q\s+quits/);
   cli.type("\n");

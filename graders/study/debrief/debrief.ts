@@ -18,6 +18,8 @@ import { countWords, listWithin, shorten } from "./shorten.ts";
 import { conversationSummary, designSummary, headlineOf, type Summary } from "./summaries.ts";
 
 const WORDS = { question: 24, questions: 54, opinion: 20 };
+/** How many things to practice a report by challenges lists, if the page has room. */
+const MAX_PRACTICE = 7;
 /** Each face adds headings, which take another 20. */
 const MAX_PAGE_WORDS = 330;
 /** How much of their usual length the lists and quotations get. A crowded page takes the first that fits. */
@@ -58,7 +60,11 @@ export function debriefOf(
     const unanswered = discussion.flatMap(({ ask, isAnswered }) => (isAnswered ? [] : ask));
     const results = challengePage(review, score, resources);
     const rest = { ...review, unasked: [], unanswered };
-    const page = fitted((room) => ({ ...firstPage(rest, resources, room), ...results }));
+    const page = fitted((room) => ({
+      ...firstPage(rest, resources, room),
+      ...results,
+      practice: results.practice.slice(0, Math.ceil(room * MAX_PRACTICE)),
+    }));
     return { ...page, discussion, details: roundReport(session, score) };
   }
   const page = fitted((room) => firstPage(review, resources, room));

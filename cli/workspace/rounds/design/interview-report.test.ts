@@ -72,9 +72,9 @@ test("so is that of an unfinished design of a large system", () => {
   expect(firstPageWords(reportOf(session, sheet))).toBeLessThanOrEqual(MAX_WORDS);
 });
 
-test("no part of the report faults a question that was never asked", () => {
+test("in edition 3, no part of the report faults a question that was never asked", () => {
   const reportAs = (role: "solo" | "pair"): string =>
-    reportOf(newSession({ role }, SHORTENER), shortenerSheet({ isTicked: false }));
+    reportOf(newSession({ role }, SHORTENER), shortenerSheet({ isTicked: false, edition: 3 }));
   expect(reportAs("pair")).toContain("You have not answered");
   expect(reportAs("solo")).not.toContain("You have not answered");
 });
@@ -85,6 +85,6 @@ test("a new report keeps a rubric that was filled in, also that of an earlier ve
   expect(withRubricOf(filled.replace("# Interview", "# Stale"), report)).toBe(filled);
   expect(withRubricOf("## Rubric (with Sam)\n\nPeer: 2\n", report)).toContain("Peer: 2");
   expect(withRubricOf("## Result\n\nOld\n\n## Rubric\n\nPeer: 2\n", report)).toMatch(
-    /^# Interview[^]*<\/details>\n\n## Rubric\n\nPeer: 2\n$/,
+    /^# Interview[^]*<\/details>\n\nTo grade it again.*\n\n## Rubric\n\nPeer: 2\n$/,
   );
 });
