@@ -48,7 +48,7 @@ test("--learn records help once, and only for a challenge that has not passed", 
   for (const id of ["manyLinks", "sameKey", "sameKey", "racy"])
     runs.push(await runCli(dir, [...GRADE, "--learn", id]));
   expect(runs.map(({ code }) => code)).toEqual([1, 1, 1, 2]);
-  expect(runs[1]!.stdout).toContain("conditional write");
+  expect(runs[1]!.stdout).toContain("conditional insert");
   expect(saved()).toBe(`${SILENT}\n\n## Challenges\n\nhelp sameKey\n`);
 });
 
