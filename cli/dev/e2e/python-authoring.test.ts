@@ -96,7 +96,7 @@ test("a coach turns Python on, and students are graded by its figures", async ()
   skipProof(place.pack, place.pack);
   const { code, stderr } = await runCli(place.pack, BUILD);
   expect(code, stderr).toBe(0);
-  expect(stderr.match(/\w+\.py(?=, and it is much like a solution)/g)).toEqual(["draft.py"]);
+  expect(stderr.match(/\w+\.py(?=, which kata does not use)/g)).toEqual(["draft.py"]);
   const handedOut = readdirSync(join(place.pack, "../built"), { recursive: true }).join();
   expect(handedOut).toContain("stub.py");
   expect(handedOut).not.toMatch(/solution|\.pyc/);

@@ -20,6 +20,7 @@ import {
   kataTrees,
   measureReference,
   packManifest,
+  pythonPaths,
   readCoachProof,
   readPack,
   SHARED_RULES,
@@ -192,8 +193,7 @@ function sharedFiles({ root, slug, paths }: Kata): string[] {
 /** Notes or backups beside a spec or a statement may give the solution away. A spec can import only TypeScript. */
 function isStray(file: string, { paths }: Kata): boolean {
   if (!isInside(paths.kataDir, file)) return !file.endsWith(".ts");
-  const isOurs = Object.values(paths).includes(file);
-  return !isOurs && !isInside(join(paths.kataDir, "python"), file);
+  return ![...Object.values(paths), ...Object.values({ ...pythonPaths(paths) })].includes(file);
 }
 
 /** Gives `kata test` something to run, and the student a file for tests. */
