@@ -1,4 +1,4 @@
-import { awkward, equal, upTo, type WorkedCases } from "kata/harness";
+import { awkward, equal, onShortStack, upTo, type WorkedCases } from "kata/harness";
 import type * as Stub from "../../../katas/apis/websocket-frames/stub.ts";
 
 export function lengthCases({ MessageReader }: Pick<typeof Stub, "MessageReader">): WorkedCases {
@@ -14,6 +14,32 @@ export function lengthCases({ MessageReader }: Pick<typeof Stub, "MessageReader"
           `the events for 2^${bit} + 65,536`,
         );
       }
+    },
+  };
+}
+
+export function widthCases({ MessageReader }: Pick<typeof Stub, "MessageReader">): WorkedCases {
+  const newReader = () => new MessageReader({ role: "client", maxMessageBytes: 38_000 });
+  const message = { type: "binary", data: new Uint8Array(38_000) };
+  return {
+    "a frame of 38,000 zeros arrives byte by byte, and most of the stack is in use": () => {
+      const reader = newReader();
+      reader.push(Uint8Array.of(0x82, 126, 38_000 >> 8, 38_000 & 255));
+      for (const _ of upTo(37_999)) reader.push(Uint8Array.of(0));
+      equal(
+        onShortStack(() => reader.push(Uint8Array.of(0))),
+        [message],
+        "the last byte's events",
+      );
+    },
+    "a message of 38,000 zeros has a frame for each, and most of the stack is in use": () => {
+      const reader = newReader();
+      for (const i of upTo(37_999)) reader.push(Uint8Array.of(i === 0 ? 2 : 0, 1, 0));
+      equal(
+        onShortStack(() => reader.push(Uint8Array.of(0x80, 1, 0))),
+        [message],
+        "the last frame's events",
+      );
     },
   };
 }

@@ -29,7 +29,7 @@ function readLarge({ MessageReader }: Subject, size: number): () => void {
     cuts,
     controls: [],
   });
-  const chunks = [...cut(frame(2, counting(size)), 1_024), fragmented.bytes()];
+  const chunks = [...cut(frame(2, counting(size)), 256), fragmented.bytes()];
   return () => {
     for (const chunk of chunks) reader.push(chunk);
   };

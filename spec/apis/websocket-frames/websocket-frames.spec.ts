@@ -3,7 +3,7 @@ import fc from "fast-check";
 import { call, construct, defineSpec, equal, notIntegersIn } from "kata/harness";
 import { sha1 } from "kata/kit";
 import type * as Stub from "../../../katas/apis/websocket-frames/stub.ts";
-import { fragmentCases, lengthCases } from "./cases.ts";
+import { fragmentCases, lengthCases, widthCases } from "./cases.ts";
 import {
   EVERY_FAULT,
   EVERY_SEQUENCE,
@@ -106,6 +106,7 @@ defineSpec<typeof Stub>("websocket-frames", ({ acceptKey, encodeFrame, MessageRe
       points: 18,
       runs: 35,
       once: largeConversations,
+      cases: widthCases({ MessageReader }),
     },
     conversations(fc.array(smallMessages, { maxLength: 4 })),
     ({ connection, messages, closes, sizes }) => {

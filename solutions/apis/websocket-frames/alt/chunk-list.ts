@@ -150,7 +150,7 @@ export class MessageReader {
     if (opcode === 9) return { type: "ping", data: join(parts) };
     if (opcode === 10) return { type: "pong", data: join(parts) };
     if (opcode === 8) return this.#close(join(parts));
-    this.#message.push(...parts);
+    for (const part of parts) this.#message.push(part);
     if (!fin) return undefined;
     const [type, data] = [this.#type, join(this.#message)];
     [this.#type, this.#message, this.#total] = [0, [], 0];
