@@ -23,7 +23,7 @@ export function budgetBlock(
   const idWidth = Math.max(...shown.map(({ id }) => textWidth(id)));
   const charted = budgets.find(({ outcome, points }) => outcome === "over" && points !== undefined);
   return [
-    `${style.bold("Budgets")} (limits on speed and memory, compared with our solution)`,
+    wrap(`${style.bold("Budgets")} (limits on speed and memory, against our solution)`, width),
     ...(hidden > 0 ? [`  ${markOf("within", style)} ${hidden} within the limit`] : []),
     ...shown.map((budget) => {
       const hasChart = layout === "all-charts" || budget === charted;
