@@ -108,9 +108,10 @@ function withoutPrototypes(source: string): string {
   return source.replaceAll(/("[^"\\]*(?:\\.[^"\\]*)*")|__proto__:null,?/g, "$1");
 }
 
-/** Formats a value as a JavaScript literal, truncated if it is very long. A function shows only its name. */
+/** Formats a value as a JavaScript literal, truncated if it is very long. */
 export function stringify(value: unknown): string {
   const source = toSource(value);
+  // A function shows only its name.
   const named = SIGN_OF_CODE.test(source) ? toSource(nameFunctions(value)) : source;
   // Specs also compare values by this text, and a Buffer counts as a Uint8Array.
   const full = withoutPrototypes(named).replaceAll("Buffer.from([", "Uint8Array.from([");
