@@ -77,6 +77,6 @@ test("a token knows whether pins were on, and one from an earlier spec still fin
   );
   expect(await grade("--replay", token(specHash, "matches-model", "9:9999:0"))).toMatchObject({
     code: 2,
-    stderr: expect.stringContaining("does not have the input"),
+    stderr: expect.stringContaining("no longer has the input"),
   });
 });
