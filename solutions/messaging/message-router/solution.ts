@@ -48,7 +48,9 @@ export class MessageRouter {
 
   #candidates(message: Message): number[] {
     const found = [...this.#index].map(([path, byValue]) => byValue.get(read(message, path)) ?? []);
-    return this.#unindexed.concat(...found).sort((a, b) => a - b);
+    const candidates = [...this.#unindexed];
+    for (const places of found) for (const place of places) candidates.push(place);
+    return candidates.sort((a, b) => a - b);
   }
 }
 
