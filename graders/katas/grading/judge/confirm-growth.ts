@@ -5,7 +5,7 @@ import { confirmBudget } from "./judge-ratio.ts";
 /** Growth of this many times the limit is over it by more than two processes usually differ. */
 export const CLEAR_MARGIN = 1.5;
 
-export function isClearlyOver(result: BudgetResult): boolean {
+function isClearlyOver(result: BudgetResult): boolean {
   return result.outcome === "over" && shareOfGrowthLimit(result) >= CLEAR_MARGIN;
 }
 
