@@ -1,12 +1,13 @@
 import { spawnSync } from "node:child_process";
 import fs from "node:fs";
 import { syncBuiltinESMExports } from "node:module";
-import { join } from "node:path";
+import { basename, join } from "node:path";
 import { pathToFileURL } from "node:url";
 import { afterEach, beforeEach, expect, test, vi } from "vitest";
 import { PACKAGE_ROOT } from "./package-root.ts";
 import { createFile, replaceChosenFile, replaceFile } from "./replace-file.ts";
 import { makeScratchFolder, removeScratchFolder } from "./scratch-folder.ts";
+import { tempFileIn } from "./temp-files.ts";
 
 function replaceCall(name: "linkSync" | "renameSync", ...calls: (typeof fs.linkSync)[]): void {
   const spy = vi.spyOn(fs, name);
@@ -107,10 +108,12 @@ test("retries while Windows briefly locks the file", () => {
 
 test("a write removes the temporary files of killed writers, and no others", () => {
   const { pid: ended } = spawnSync(process.execPath, ["--version"]);
-  const nameOf = (writer: string) => `.kata-${crypto.randomUUID()}${writer}.tmp`;
-  const [old, usersOwn] = [nameOf(""), "notes.tmp"];
-  const kept = [nameOf(`-${process.ppid}`), nameOf(""), usersOwn];
-  for (const name of [...kept, old, nameOf(`-${ended}`)]) fs.writeFileSync(join(dir, name), "");
+  const nameOf = (pid: number) => basename(tempFileIn(dir)).replace(/\d+@/, `${pid}@`);
+  const ofOldRelease = () => `.kata-${crypto.randomUUID()}.tmp`;
+  const [old, usersOwn] = [ofOldRelease(), "notes.tmp"];
+  const onOtherMachine = nameOf(ended).replace("@", "@other");
+  const kept = [nameOf(process.ppid), onOtherMachine, ofOldRelease(), usersOwn];
+  for (const name of [...kept, old, nameOf(ended)]) fs.writeFileSync(join(dir, name), "");
   for (const name of [old, usersOwn]) fs.utimesSync(join(dir, name), 0, 0);
   replaceFile(file, "new");
   expect(fs.readdirSync(dir).toSorted()).toEqual([...kept, "file"].toSorted());

@@ -10,3 +10,7 @@ export function homedir(): string {
 export function availableParallelism(): number {
   return 1;
 }
+
+export function hostname(): string {
+  return "browser";
+}
