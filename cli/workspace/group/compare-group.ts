@@ -94,7 +94,7 @@ export async function compareGroup(
   };
   return {
     ...tables,
-    overall: only === undefined ? overallStandings(tables) : [],
+    overall: only === undefined ? overallStandings(measured, tables) : [],
     week,
     systemTitles: await systemTitles(workspace, systems),
     regraded,

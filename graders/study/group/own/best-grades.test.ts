@@ -31,5 +31,10 @@ test("giving up a second attempt keeps the first attempt's grade", () => {
   const [first, later] = [solved(1, 96.5), solved(4, 100)];
   expect(bestOf(first, again, gaveUp, later)).toMatchObject([{ points: 96.5, gaveUp: false }]);
   expect(bestOf(first, again, later)).toMatchObject([{ points: 100, gaveUp: false }]);
+  const byNewSpec = { ...later, specHash: "1" };
+  expect(bestOf(first, again, gaveUp, byNewSpec)).toMatchObject([
+    { gaveUp: false },
+    { gaveUp: false },
+  ]);
   expect(bestOf(again, gaveUp, later)).toMatchObject([{ points: 100, gaveUp: true }]);
 });

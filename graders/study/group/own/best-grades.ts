@@ -46,7 +46,8 @@ function better(older: Grade, newer: Grade): Grade {
 }
 
 /** Minutes and hints count from the very first start: starting over does not reset them. */
-function sharedGrade(grades: readonly Grade[], { attempts, hintCount }: KataRecord): MemberGrade {
+function sharedGrade(grades: readonly Grade[], record: KataRecord): MemberGrade {
+  const { attempts, hintCount } = record;
   const grade = grades.reduce(better);
   const { seed, versions } = grade;
   const startedAt = attempts.find((it) => it.startedAt)?.startedAt;
@@ -62,9 +63,8 @@ function sharedGrade(grades: readonly Grade[], { attempts, hintCount }: KataReco
     ...(minutes === undefined ? {} : { minutes }),
     ...(minutesToSolve === undefined ? {} : { minutesToSolve }),
     ...(timedMinutes === undefined ? {} : { timedMinutes }),
-    gaveUp: attempts.some(
-      ({ end }) => end?.outcome === "gave-up" && (solvedAt === undefined || end.at < solvedAt),
-    ),
+    // By any version of the spec, so that a new version does not undo an earlier solution.
+    gaveUp: attempts.find(({ end }) => end !== undefined)?.end?.outcome === "gave-up",
     gradedAt: grade.at,
     seed,
     versions,

@@ -125,9 +125,12 @@ function standingsOf(
 }
 
 function standingOf({ member, grade }: Entry, place: number | undefined): Standing {
-  const doubt = doubtOf(grade);
-  const solved = doubt === undefined && !grade.gaveUp && claimsSolved(grade);
-  return { member, grade, place, solved, doubt };
+  return { member, grade, place, solved: isSolved(grade), doubt: doubtOf(grade) };
+}
+
+/** Whether a grade shows, believably, that the member solved the kata without giving up. */
+export function isSolved(grade: MemberGrade): boolean {
+  return tierOf(grade) <= TIER.solvedInBrowser;
 }
 
 /** Missing measurements rank last. A browser's times are not comparable with anything. */

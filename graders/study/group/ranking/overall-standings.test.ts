@@ -8,7 +8,7 @@ import type { DesignComparison } from "./rank-designs.ts";
 function overall(shares: Share[], designs = [] as object[]) {
   const tables = { ...compareShares(shares, new Map()), mocks: [] };
   const ofDesigns = [{ standings: designs }] as unknown as DesignComparison[];
-  return overallStandings({ ...tables, designs: ofDesigns }).map(
+  return overallStandings(shares, { ...tables, designs: ofDesigns }).map(
     (it) =>
       `${it.place} ${it.member}: ${it.katasSolved}+${it.designsPassed} ${it.points} ${it.wins}`,
   );
@@ -43,4 +43,9 @@ test("giving up counts for nothing, and a table that nobody else entered is no w
     share("bob", grade({ gaveUp: true }), grade({ kata: "heap", gaveUp: true })),
   ];
   expect(overall(shares)).toEqual(["1 ada: 1+0 100 0", "2 bob: 0+0 0 0"]);
+});
+
+test("a kata counts once, and stays solved after a failing grade by a newer spec", () => {
+  const [older, oldest] = [grade({ specHash: "b" }), grade({ specHash: "c" })];
+  expect(overall([share("ada", grade(HALF), older, oldest)])).toEqual(["1 ada: 1+0 100 0"]);
 });

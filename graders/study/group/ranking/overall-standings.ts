@@ -1,6 +1,7 @@
 import { sum } from "../../../designs/quantity/score.ts";
+import type { Share } from "../files/share.ts";
 import type { MockComparison } from "./compare-mocks.ts";
-import type { Comparison } from "./compare-shares.ts";
+import { type Comparison, isSolved } from "./compare-shares.ts";
 import { withPlaces } from "./places.ts";
 import type { DesignComparison } from "./rank-designs.ts";
 
@@ -23,14 +24,17 @@ interface Tables extends Comparison {
 }
 
 /** Ranks the members by their solved katas and passed designs, then by the points of those, then by wins. */
-export function overallStandings({ members, katas, designs, mocks }: Tables): OverallStanding[] {
-  const solved = katas.flatMap(({ standings }) => standings.filter((it) => it.solved));
+export function overallStandings(
+  shares: readonly Share[],
+  { katas, designs, mocks }: Tables,
+): OverallStanding[] {
   const passed = designs.flatMap(({ standings }) =>
     standings.filter(({ passes, place }) => passes && place !== undefined),
   );
   const winners = [...katas, ...designs, ...mocks].flatMap(({ standings }) => winnersOf(standings));
-  const totals = members.toSorted().map((member) => {
-    const kataPoints = solved.flatMap((it) => (it.member === member ? it.grade.points : []));
+  const byName = shares.toSorted((a, b) => (a.as < b.as ? -1 : 1));
+  const totals = byName.map(({ as: member, grades }) => {
+    const kataPoints = pointsOfSolvedKatas(grades);
     const designPoints = passed.flatMap((it) => (it.member === member ? it.ownPoints : []));
     return {
       member,
@@ -41,6 +45,14 @@ export function overallStandings({ members, katas, designs, mocks }: Tables): Ov
     };
   });
   return withPlaces(totals, (it) => [-it.katasSolved - it.designsPassed, -it.points, -it.wins]);
+}
+
+/** The best points for each solved kata, by any version of its spec. A kata's table ranks only one version. */
+function pointsOfSolvedKatas(grades: Share["grades"]): number[] {
+  const best = new Map<string, number>();
+  for (const { kata, points } of grades.filter(isSolved))
+    best.set(kata, Math.max(points, best.get(kata) ?? 0));
+  return [...best.values()];
 }
 
 function winnersOf(
