@@ -139,3 +139,14 @@ export function latestEditionOf(katas: ClassState["katas"]): number | undefined 
   const editions = katas.flatMap(({ design }) => design?.edition ?? []);
   return editions.length === 0 ? undefined : Math.max(...editions);
 }
+
+/** The edition that later runs keep. Undefined until a worksheet has been handed in, since worksheets decide the default. */
+export function settledEdition({
+  katas,
+  students,
+}: Pick<ClassState, "katas" | "students">): number | undefined {
+  const handedIn = katas.filter(({ slug }) =>
+    students.some(({ attempts }) => "key" in (attempts[slug] ?? {})),
+  );
+  return latestEditionOf(handedIn) === undefined ? undefined : latestEditionOf(katas);
+}

@@ -5,6 +5,7 @@ export {
   type ClassState,
   type Identity,
   latestEditionOf,
+  settledEdition,
   type Rules,
   type SimilarPair,
 } from "./class-state.ts";

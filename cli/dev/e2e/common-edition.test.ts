@@ -1,4 +1,4 @@
-import { readFileSync } from "node:fs";
+import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, test } from "vitest";
 import { PACKAGE_ROOT } from "../../../graders/files/package-root.ts";
@@ -40,6 +40,16 @@ test("a single student's worksheets keep the verdicts of 0.6.0 and 0.7.0, also o
   const pinned = await gradeStudent(dir, ...options, "--edition", "4");
   expect(pinned.statuses).toEqual(["failed", "passed"]);
   expect((await gradeStudent(dir, ...options)).statuses).toEqual(["failed", "passed"]);
+});
+
+test("a run without a worksheet settles no edition", async () => {
+  const dir = folderWith({ "one/notes.txt": "Not done yet." });
+  expect((await gradeStudent(dir, "--designs", "uber")).statuses).toEqual(["missing"]);
+  writeFileSync(join(dir, "one/uber.md"), UBER_OF_0_6);
+  expect(await gradeStudent(dir, "--designs", "uber")).toMatchObject({
+    designEdition: 3,
+    points: 100,
+  });
 });
 
 test.for([

@@ -31,19 +31,16 @@ export function inStudentsEditions(
   designs: readonly ClassDesign[],
   submissions: readonly Submission[],
 ): readonly ClassDesign[] {
-  const chosen: ClassDesign[] = [];
-  for (const design of designs) {
-    const edition =
-      editionOfStudent([design], submissions) ?? editionOfStudent(designs, submissions);
-    chosen.push(edition === undefined ? design : inEdition(design, edition));
-  }
-  if (chosen.length > 0) {
-    const editions = chosen.map(({ system, edition }) => `edition ${edition} for ${system.slug}`);
-    ctx.stderr.write(
-      `The design rules follow the student's worksheets: ${editions.join(", ")}.\n` +
-        "To grade every student by the same rules, pin the edition with --edition <number>.\n",
-    );
-  }
+  const ofAny = editionOfStudent(designs, submissions);
+  if (ofAny === undefined) return designs;
+  const chosen = designs.map((design) =>
+    inEdition(design, editionOfStudent([design], submissions) ?? ofAny),
+  );
+  const editions = chosen.map(({ system, edition }) => `edition ${edition} for ${system.slug}`);
+  ctx.stderr.write(
+    `The design rules follow the student's worksheets: ${editions.join(", ")}.\n` +
+      "To grade every student by the same rules, pin the edition with --edition <number>.\n",
+  );
   return chosen;
 }
 

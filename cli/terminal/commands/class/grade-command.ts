@@ -9,12 +9,12 @@ import {
   finalReport,
   gradeTasks,
   type Identity,
-  latestEditionOf,
   planClass,
   readSubmissions,
   ResultsFolder,
   type Rules,
   seedOfClass,
+  settledEdition,
   type Submission,
   submissionFingerprint,
   type Submissions,
@@ -61,7 +61,7 @@ export async function run(ctx: CliContext, args: Args): Promise<ExitCode> {
   const results = openResults(ctx, args);
   const previous = results.hasState ? results.readState() : undefined;
   // A class keeps its edition of the rules, so that an upgrade of kata adds no demand.
-  const edition = args.edition ?? previous?.designEdition ?? latestEditionOf(previous?.katas ?? []);
+  const edition = args.edition ?? previous?.designEdition ?? (previous && settledEdition(previous));
   const { katas, designs: asSet } = await classTasks(ctx, { ...args, edition }, COMMAND);
   const rules = readRules(ctx, args, COMMAND, [...katas, ...asSet]);
   const shard = readShard(args.shard);
@@ -100,7 +100,7 @@ export async function run(ctx: CliContext, args: Args): Promise<ExitCode> {
     formatVersion: 1,
     freshSeed,
     hasBudgets,
-    designEdition: edition ?? latestEditionOf(plan.katas),
+    designEdition: edition ?? settledEdition(plan),
     ...plan,
     earlierTasks: earlierTasksAfter(previous, plan.katas, isRegrade),
     ignored,
