@@ -1,5 +1,6 @@
 import { readIndex } from "../../../../graders/katas/index.ts";
 import type { Context } from "../../../../graders/model/index.ts";
+import { findWorkspace } from "../../../../graders/records/index.ts";
 import { readDrillScope, readPackLessons } from "../../../../graders/study/index.ts";
 import type { ResultGroup } from "../../api/search.ts";
 import { designPassage } from "./exercise-passages.ts";
@@ -24,7 +25,7 @@ export async function findResults(
   const isEverything = scope === "everything";
   const katas = (await readIndex(ctx)).filter(({ status }) => status !== "draft");
   const lessons = readPackLessons(ctx);
-  const answers = await readPackAnswers(ctx.cwd);
+  const answers = await readPackAnswers(findWorkspace(ctx.cwd));
   const sources = JSON.stringify([scope, ctx.root, katas, lessons, answers]);
   if (last?.sources !== sources) {
     const passages = [
