@@ -29,7 +29,8 @@ test("never pages into a pipe, or without a keyboard or a size", () => {
   expect(pagerFor(TEXT, terminal(), 0)).toBeUndefined();
 });
 
-test("a missing pager is reported, and one that quits without reading is not", async () => {
+test("a missing or failing pager is reported, and one that quits without reading is not", async () => {
   expect(await runPager("less", TEXT, { PATH: import.meta.filename })).toBe(false);
+  expect(await runPager("exit 1", TEXT, process.env)).toBe(false);
   expect(await runPager("exit 0", TEXT.repeat(10_000), process.env)).toBe(true);
 });

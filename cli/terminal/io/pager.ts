@@ -9,9 +9,6 @@ const PAGER_SETTINGS = { LESS: "FRX", LV: "-c" };
 const LESS_OPTIONS = ["-R", "-PsSpace for more, q to quit"];
 const STDIO: StdioOptions = ["pipe", "inherit", "inherit"];
 
-/** What the shell exits with if it cannot run a command. */
-const NOT_RUN = new Set(process.platform === "win32" ? [1, 9009] : [126, 127]);
-
 /** Prints a text for reading, through a pager if it is longer than the terminal. */
 export async function printLong(ctx: CliContext, text: string): Promise<void> {
   const command = pagerFor(text, ctx, process.stdin.isTTY ? process.stdout.rows : undefined);
@@ -38,7 +35,7 @@ export function pagerFor(
   return command === "" || command === "cat" ? undefined : command;
 }
 
-/** Resolves once the user has quit the pager; to false if it could not be started. */
+/** Resolves once the user has quit the pager; to false if it could not be started, or has failed. */
 export async function runPager(
   command: string,
   text: string,
@@ -57,7 +54,7 @@ export async function runPager(
     // The user may quit before the pager has read everything.
     pager.stdin?.on("error", () => {}).end(text);
     const [code] = (await once(pager, "close")) as [number | null];
-    return !NOT_RUN.has(code ?? 0);
+    return code === 0 || code === null;
   } catch {
     return false;
   } finally {
