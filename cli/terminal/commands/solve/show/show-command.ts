@@ -70,6 +70,7 @@ export async function run(ctx: CliContext, args: ArgsOf<typeof SHOW>): Promise<E
   if (!isKata && lesson === undefined)
     rejectMisspelledReading(slug, slugs, [
       "glossary",
+      "kit",
       ...lessonNames(ctx.root),
       ...technologyNames(ctx.root),
       ...packLessons.map(({ name }) => nameOfId(name)),
@@ -195,5 +196,5 @@ async function statementMarkdown(
     if (shown !== undefined) return `${shown}\n${stuck}`;
   }
   const statement = fullStatement(markdown, slug);
-  return rules === true ? rulesOf(statement) : taskOf(statement) + stuck;
+  return rules === true ? rulesOf(statement) : `${taskOf(statement).trimEnd()}\n\n${stuck}`;
 }
