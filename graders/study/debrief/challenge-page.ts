@@ -2,9 +2,8 @@ import { PASS_MARK_PERCENT } from "../../designs/review/points/pass-mark.ts";
 import { pointsOf, type RoundScore } from "../../rounds/design/report/score-round.ts";
 import { challengeGuides } from "../../worksheets/challenge-guides.ts";
 import { type Results, resultsOf } from "./challenge-results.ts";
-import { choosePractice, type Practice, practiceFor } from "./choose-practice.ts";
+import { type Practice, practiceFor } from "./choose-practice.ts";
 import { type ComputedLine, linesBesideChallenges } from "./computed-lines.ts";
-import { answerGaps } from "./find-gaps.ts";
 import { type LevelVerdict, levelVerdict } from "./level-verdict.ts";
 import type { Resources } from "./read-resources.ts";
 import type { Review } from "./review-round.ts";
@@ -53,21 +52,19 @@ export function challengePage(
     verdict.isMet && setup.level !== "staff" && promotion,
     session.drawings.length > 0 && "Your assistant drew the worksheet.",
   ];
-  const forChallenges = [...gaps, ...fixed].map((gap) =>
-    practiceFor(
-      gap,
-      guides.find(({ id }) => id === gap.id),
-      system.slug,
-      resources,
-    ),
-  );
-  const forWeakestAnswer = choosePractice(answerGaps(review).slice(0, 1), system.slug, resources);
   return {
     headline: verdict.isMet ? `Your design meets ${setup.level} level.` : ifNotMet,
     verdict,
     ...results,
     design: { ...designSummary(review), text: sentences.filter((it) => it !== false).join(" ") },
     computed: linesBesideChallenges(review),
-    practice: [...forChallenges, ...forWeakestAnswer],
+    practice: [...gaps, ...fixed].map((gap) =>
+      practiceFor(
+        gap,
+        guides.find(({ id }) => id === gap.id),
+        system.slug,
+        resources,
+      ),
+    ),
   };
 }

@@ -262,23 +262,27 @@ describe("the things to practice", () => {
     expect(kinds(false)).not.toContain("kata");
   });
 
-  test("leave out estimates and details that were only skipped", () => {
-    const open = shortenerSheet({ hasEstimates: false, isTicked: false });
+  test("in edition 3, leave out estimates and details that were only skipped", () => {
+    const open = shortenerSheet({ hasEstimates: false, isTicked: false, edition: 3 });
     expect(debriefOf(withEvents([]), open).practice).toEqual([]);
   });
 
   test("are only gaps, so a sound sheet has none", () => {
-    expect(debriefOf(withEvents([]), SOUND).practice).toEqual([]);
+    expect(debriefOf(newSession({ role: "pair" }, SHORTENER), SOUND).practice).toEqual([]);
   });
 });
 
 test("an overload that only the twist causes is listed apart, and the estimates are judged without it", () => {
   const [twist] = SHORTENER.twists;
   const system = { ...SHORTENER, twists: [{ ...twist!, set: { peakFactor: "1000" } }] };
-  const session = withEvents([{ kind: "twist", index: 0 }], newSession({ role: "friend" }, system));
+  const events = [
+    { kind: "snapshot", of: "twist", text: SOUND },
+    { kind: "twist", index: 0 },
+  ] as const;
+  const session = withEvents(events, newSession({ role: "friend" }, system));
   const debrief = debriefOf(session, SOUND, RESOURCES);
   expect(itemsOf(debrief, "Fails only with the twist's numbers")).toContain("Peak");
-  expect(itemsOf(debrief, "Still fails")).not.toContain("Peak");
+  expect(debrief.challenges?.map(({ state }) => state)).toEqual(Array(6).fill("passed"));
   expect(itemsOf(debrief, "Estimates")).toEqual(["3 of 3 about right"]);
 });
 

@@ -9,7 +9,7 @@ import { challengePage } from "./challenge-page.ts";
 import type { Results } from "./challenge-results.ts";
 import { choosePractice, type Practice } from "./choose-practice.ts";
 import { type ComputedLine, computedLines, findingsPart } from "./computed-lines.ts";
-import { findGaps } from "./find-gaps.ts";
+import { answerGaps, findGaps } from "./find-gaps.ts";
 import type { LevelVerdict } from "./level-verdict.ts";
 import { notJudged } from "./not-judged.ts";
 import type { Resources } from "./read-resources.ts";
@@ -18,7 +18,7 @@ import { countWords, listWithin, shorten } from "./shorten.ts";
 import { conversationSummary, designSummary, headlineOf, type Summary } from "./summaries.ts";
 
 const WORDS = { question: 24, questions: 54, opinion: 20 };
-/** How many things to practice a report by challenges lists, if the page has room. */
+/** How many challenges a report lists for practice, if the page has room. */
 const MAX_PRACTICE = 7;
 /** Each face adds headings, which take another 20. */
 const MAX_PAGE_WORDS = 330;
@@ -59,11 +59,16 @@ export function debriefOf(
     // The list of challenges says which of them were left open, or never asked.
     const unanswered = discussion.flatMap(({ ask, isAnswered }) => (isAnswered ? [] : ask));
     const results = challengePage(review, score, resources);
+    const forAnswer = choosePractice(
+      answerGaps(review).slice(0, 1),
+      session.system.slug,
+      resources,
+    );
     const rest = { ...review, unasked: [], unanswered };
     const page = fitted((room) => ({
       ...firstPage(rest, resources, room),
       ...results,
-      practice: results.practice.slice(0, Math.ceil(room * MAX_PRACTICE)),
+      practice: [...results.practice.slice(0, Math.floor(room * MAX_PRACTICE)), ...forAnswer],
     }));
     return { ...page, discussion, details: roundReport(session, score) };
   }
