@@ -113,7 +113,7 @@ test("the candidate's own repair does not, and a forgotten flag can be sent afte
 test.for([
   [`${WRITE} [mode=insert]`, "mode=insert", "Let the database reject duplicates."],
   ["Web->>Scanner: call [key=query]", "key=query", "That call is a read, not a charge."],
-])(
+] as const)(
   "as in 0.6.0, `%s` is drawn from a paraphrase, and shown beside it",
   async ([step, attribute, words]) => {
     const { assistant, sheet, session } = await presented();
@@ -130,7 +130,7 @@ test.for([
     await assistant.hear(words);
     expect(await assistant.draw(fix)).toContain(`\`${attribute}\` in \`shorten\`, from "${words}"`);
     expect(sheet()).toContain(attribute);
-    const [shown] = speechFor(session(), session().events.at(-1));
+    const shown = speechFor(session(), session().events.at(-1)!)[0]!;
     expect(shown.text).toContain(words);
     expect(shown.text).toContain(attribute);
   },

@@ -73,7 +73,7 @@ test("the commands of 0.6.0 mean the kata, even if only a passing worksheet has 
   for (const [command, text] of [
     ["show", "Contract"],
     ["hint", "Hint 1 of 3"],
-  ])
+  ] as const)
     expect(await kata(`${command} ${NAME}`)).toMatchObject({
       stdout: expect.stringContaining(text),
       stderr: expect.stringContaining(`kata ${command} designs/${NAME}`),

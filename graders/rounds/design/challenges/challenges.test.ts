@@ -10,7 +10,6 @@ import {
   type,
   type Line,
 } from "../../../fixtures/typed-session.ts";
-import { drawDictation } from "../assisted/draw-dictation.ts";
 import { carryEdit } from "../first-design/carry-edit.ts";
 import { ownDesign } from "../own-design.ts";
 import { posedChallenges } from "../posed-challenges.ts";
