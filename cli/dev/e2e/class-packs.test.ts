@@ -6,6 +6,8 @@ import { resolvePacks } from "../../../graders/records/packs/resolve-packs.ts";
 import { readPack } from "../../../graders/katas/catalog/packs/read-pack.ts";
 import { createContext } from "../../context.ts";
 import type { Face } from "../../workspace/face.ts";
+import { specHash } from "../../../graders/katas/catalog/hash/spec-hash.ts";
+import { readPackContents } from "../../workspace/packs/contents/pack-contents.ts";
 import { proveForUse } from "../../workspace/packs/prove-for-use.ts";
 import { testWorkspace } from "./test-workspace.ts";
 import { parse } from "yaml";
@@ -135,7 +137,10 @@ describe("a pack for students", () => {
       reason: "over-budget",
       score: { properties: 70 },
     });
-    expect(sound.stdout).toContain(`spec ${slow.specHash}`);
+    // The hashes agree once the stray file is gone, as the warning of the build says.
+    fs.rmSync(join(place.pack, `spec/${EXAMPLE}/NOTES.md`));
+    const [original] = readPackContents(readPack(place.pack, place.pack)).katas;
+    expect(slow.specHash).toBe(specHash(original!));
   });
 
   test.each([
