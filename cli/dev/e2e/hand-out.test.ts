@@ -1,6 +1,7 @@
 import { writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { beforeAll, expect, test } from "vitest";
+import type { Finding } from "../../../graders/model/index.ts";
 import { PackFolder } from "./pack-folder.ts";
 import { RANGE_SET, RANGE_SET_SOLUTION } from "./range-set.ts";
 import { runCli } from "./run-cli.ts";
@@ -63,4 +64,29 @@ test.for([
     code: "pack-unproven",
     message: expect.stringContaining(why),
   });
+});
+
+test("as in 0.7.0, levels are not checked if a finding about the example tests is waived", async () => {
+  const level = {
+    title: "Cover",
+    task: "Cover it.",
+    rules: [1],
+    properties: ["covers"],
+    examples: ["gone"],
+  };
+  place.write(
+    "katas/basics/range-set/examples.test.ts",
+    'import { test } from "vitest";\ntest("nothing", () => {});\n',
+  );
+  const hasLevelFindings = async (waivers: object[]) => {
+    place.change("katas/basics/range-set/kata.json", { levels: [level, level], waivers });
+    const { stdout } = await runCli(place.pack, ["author", "verify", SLUG, "--quick", "--json"]);
+    return JSON.parse(stdout).results[0].findings.some(({ check }: Finding) => check === "levels");
+  };
+  expect(await hasLevelFindings([])).toBe(true);
+  expect(
+    await hasLevelFindings([
+      { check: "examples", reason: "Students write their own tests in this course." },
+    ]),
+  ).toBe(false);
 });

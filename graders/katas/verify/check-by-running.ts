@@ -48,6 +48,7 @@ import { holdsAll } from "./run-subjects.ts";
 import { runUnpolished } from "./run-unpolished.ts";
 import { tryStockMistakes } from "./stock/try-stock-mistakes.ts";
 import { surveyInputs } from "./survey-inputs.ts";
+import { applyWaivers } from "./waivers.ts";
 
 /** Checks on the results of running the kata. */
 const EVIDENCE_CHECKS: readonly EvidenceCheck[] = [
@@ -121,9 +122,10 @@ async function checkCompiled(trial: Trial, base: string | undefined): Promise<Ru
   const ran = await checkSpec(trial, base);
   if (!holdsAll(ran.evidence?.first.get(kata.reference.name))) return ran;
   const exampleFindings = await examples.find(trial);
-  const levelFindings = exampleFindings.some(hurtsStudents)
-    ? []
-    : await levels.find(trial, ran.evidence?.declared ?? []);
+  // Levels are checked with the example tests, so those must be neither broken nor waived.
+  const { waived } = applyWaivers(kata, exampleFindings, { isComplete: false });
+  const skipsLevels = waived.length > 0 || exampleFindings.some(hurtsStudents);
+  const levelFindings = skipsLevels ? [] : await levels.find(trial, ran.evidence?.declared ?? []);
   return {
     ...ran,
     found: [

@@ -1,7 +1,7 @@
 import { readMistakes } from "../../mistakes/read-mistakes.ts";
 import type { FileCheck } from "../evidence.ts";
 
-/** Every entry in MISTAKES.md applies to its base. Nothing runs until this passes. */
+/** Every entry in MISTAKES.md applies to its base. A built-in kata is not run until this passes. */
 export const editsFit: FileCheck = {
   id: "edits-fit",
   find(kata) {

@@ -2,7 +2,10 @@ import type { Finding } from "../../../model/finding.ts";
 import type { TypeCheck } from "../../grading/run/typecheck.ts";
 import { allSubjects, type KataWithWrongs } from "../evidence.ts";
 
-/** Every subject compiles and matches the stub. Nothing runs until this passes. */
+/**
+ * Every subject compiles and matches the stub. A built-in kata is not run until this passes. A pack's
+ * kata is run once its reference and its stub pass.
+ */
 export const types = {
   id: "types",
   find(kata: KataWithWrongs, checked: ReadonlyMap<string, TypeCheck>): Finding[] {
