@@ -7,10 +7,9 @@ const FOR_PYTHON =
 
 /** The notes on our solution, as Markdown. A pack's kata may have no notes, or none of its own for Python. */
 export function readNotes(paths: KataPaths): string {
-  if (!existsSync(paths.notes)) return "";
-  const notes = readFileSync(paths.notes, "utf8");
+  const notes = existsSync(paths.notes) ? readFileSync(paths.notes, "utf8") : "";
   if (languageOf(paths.reference) === "typescript") return notes;
-  return (
-    readPythonNotes(paths)?.markdown ?? notes.replace(/^(?:# .*\s+)?/, `$&_${FOR_PYTHON}_\n\n`)
-  );
+  const own = readPythonNotes(paths);
+  if (own !== undefined) return own.markdown;
+  return notes === "" ? "" : notes.replace(/^(?:# .*\s+)?/, `$&_${FOR_PYTHON}_\n\n`);
 }

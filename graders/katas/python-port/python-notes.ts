@@ -21,7 +21,8 @@ export interface PythonNotes {
 export function readPythonNotes(paths: KataPaths): PythonNotes | undefined {
   const file = pythonPaths(paths).notes;
   if (!existsSync(file)) return undefined;
-  const [own, common] = [readFileSync(file, "utf8"), readFileSync(paths.notes, "utf8")];
+  const own = readFileSync(file, "utf8");
+  const common = existsSync(paths.notes) ? readFileSync(paths.notes, "utf8") : "";
   return composeNotes(withLf(own), withLf(common), readPythonInterface(paths));
 }
 
