@@ -3,7 +3,7 @@ import { pathFrom, shellWord } from "../../../../graders/files/index.ts";
 import { openPack, readPack, requireSolutions } from "../../../../graders/katas/index.ts";
 import { KataError, type Pack } from "../../../../graders/model/index.ts";
 import type { CliContext } from "../../../context.ts";
-import { finishKata } from "../../../workspace/packs/authoring/finish-kata.ts";
+import { finishKata, type KataChange } from "../../../workspace/packs/authoring/finish-kata.ts";
 import { isUnwritten } from "../../../workspace/packs/authoring/kata-templates.ts";
 import { readableAnswersText } from "../../../workspace/packs/contents/contents-text.ts";
 import {
@@ -33,7 +33,7 @@ export async function buildPack(ctx: CliContext, args: ArgsOf<typeof PACK>): Pro
   const dir = resolve(ctx.cwd, args.out ?? `${namespace}-for-students`);
   const location = { namespace, dir: root, source: root, given: true, indexFile: undefined };
   const packs = [location, ...ctx.packs.filter((it) => it.namespace !== namespace)];
-  const fingerprint = await buildForStudents({ ...ctx, packs }, contents, dir);
+  const fingerprint = await buildForStudents({ ...ctx, packs }, contents, dir, "refuse");
   // The student has the folder, but not the path to it on this machine.
   const command = `kata pack add ${shellWord(basename(dir))} --fingerprint ${fingerprint}`;
   if (args.json === true) {
@@ -63,15 +63,23 @@ export async function buildPack(ctx: CliContext, args: ArgsOf<typeof PACK>): Pro
 /** Clears away what is left of the examples in the author's katas, and says what has changed. */
 async function finishKatas(ctx: CliContext, pack: Pack): Promise<void> {
   for (const kata of readPackContents(pack).katas.filter((it) => !isUnwritten(it))) {
-    const { deleted, updated } = await finishKata(kata);
-    const list = (files: readonly string[]): string =>
-      files.map((file) => `  ${pathFrom(ctx.cwd, file)}\n`).join("");
-    if (deleted.length > 0)
-      ctx.stderr.write(
-        `Deleted the example's unchanged files, which do not fit ${kata.slug}:\n${list(deleted)}`,
-      );
-    if (updated.length > 0) ctx.stderr.write(`Updated the generated parts of:\n${list(updated)}`);
+    const command = `kata --pack ${shellWord(pathFrom(ctx.cwd, pack.root) || ".")} author docs ${kata.slug}`;
+    for await (const change of finishKata(kata))
+      ctx.stderr.write(`${changeText(change, pathFrom(ctx.cwd, change.file), command)}\n`);
   }
+}
+
+function changeText(change: KataChange, file: string, docsCommand: string): string {
+  if (change.kind === "deleted")
+    return `Deleted ${file}: it was the example's, and does not fit your stub.`;
+  if (change.kind === "dropped") {
+    const fields = change.fields.map((field) => `"${field}"`).join(" and ");
+    return `Removed the example's ${fields} from ${file}: your service has other methods.`;
+  }
+  const what = change.part === undefined ? file : `the ${change.part} in ${file}`;
+  return change.kind === "generated"
+    ? `Updated ${what}.`
+    : `Warning: kept ${what}, though kata would generate something else.\n  To overwrite the kata's generated parts: ${docsCommand}`;
 }
 
 function namesText({ katas, designTasks }: PackContents): string {

@@ -1,4 +1,4 @@
-import { readFileSync, rmSync, writeFileSync } from "node:fs";
+import { existsSync, mkdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { basename, dirname, join } from "node:path";
 import { afterAll, expect, test } from "vitest";
 import {
@@ -13,6 +13,8 @@ import { filesUnder } from "../../../../graders/files/files-under.ts";
 import { findTemplateText } from "../../../workspace/packs/authoring/find-template-text.ts";
 import { finishKata } from "../../../workspace/packs/authoring/finish-kata.ts";
 import { EXAMPLE_MARK } from "../../../workspace/packs/authoring/kata-templates.ts";
+import { readNotes } from "../../../workspace/katas/read-notes.ts";
+import { inLanguage } from "../../../../graders/katas/catalog/in-language.ts";
 import { cleanVerification, skipProof } from "../../../dev/e2e/skip-proof.ts";
 import type { Face } from "../../../workspace/face.ts";
 import { runCommandLine } from "../../../run-command-line.ts";
@@ -58,6 +60,8 @@ async function coachesPack(name: string, chapter = "basics", kind = "data-struct
         rmSync(join(dir, tree, "basics/high-water-mark"), { recursive: true });
     },
     choose: () => chooseContents(readPackContents(readPack(dir, dir)), dir),
+    own: () =>
+      readPackContents(readPack(dir, dir)).katas.find(({ slug }) => slug.endsWith("range-set"))!,
     build() {
       skipProof(dir, dir);
       return kata(dir, "pack build --for students");
@@ -66,6 +70,7 @@ async function coachesPack(name: string, chapter = "basics", kind = "data-struct
 }
 
 const STATEMENT = "katas/basics/range-set/README.md";
+const STUB = "katas/basics/range-set/stub.ts";
 const slugsOf = ({ contents }: ReturnType<typeof chooseContents>) =>
   contents.katas.map(({ slug }) => slug);
 
@@ -102,7 +107,7 @@ test("the examples in a pack of an earlier release, which have no mark, are stil
   expect(slugsOf(pack.choose())).toHaveLength(2);
   for (const each of pack.choose().contents.katas) {
     expect(findTemplateText(each)).toEqual([]);
-    expect(await finishKata(each)).toEqual({ deleted: [], updated: [] });
+    for await (const change of finishKata(each)) expect.unreachable(change.file);
   }
 });
 
@@ -131,6 +136,7 @@ test.for(["data-structure", "codec", "async", "simulation", "system"])(
       "stub.ts",
     ]);
     expect(pack.read("katas/basics/range-set/kata.json")).not.toMatch(/likes|levels"/);
+    expect(text.includes(`Removed the example's "serve" and "levels"`)).toBe(kind === "system");
   },
 );
 
@@ -144,6 +150,116 @@ test("a build keeps every file that the author has changed, and refuses a soluti
     text: expect.stringContaining("holds a solution"),
   });
   expect(pack.read("solutions/basics/range-set/NOTES.md")).toContain("A set");
+});
+
+test.for([
+  ["data-structure", /\bamount\b|\bOptions\b/g, "$&2", false],
+  ["data-structure", /\breset\b/g, "clear", true],
+  ["simulation", /\bOptions\b/g, "Settings", false],
+  ["simulation", /"list"/g, '"elect"', true],
+] as const)(
+  "the %s example with %s renamed to %s loses files: %s",
+  async ([kind, from, to, loses]) => {
+    const pack = await coachesPack(`renamed-${kind}-${loses}`, "basics", kind);
+    pack.write(STUB, pack.read(STUB).replaceAll(from, to));
+    const kinds = [];
+    for await (const change of finishKata(pack.own())) kinds.push(change.kind);
+    expect(kinds.includes("deleted")).toBe(loses);
+    expect(kinds).not.toContain("outdated");
+    expect(findTemplateText(pack.own()).length > 0).toBe(loses);
+  },
+);
+
+test("a build generates only the parts of a statement that are empty or the example's", async () => {
+  const pack = await coachesPack("parts");
+  const generated = /## Interface[^]*?(?=## Contract)/.exec(pack.read(STATEMENT))?.[0];
+  const budgets = /## Budgets[^]*?end -->\n/.exec(pack.read(STATEMENT))?.[0];
+  pack.writeOwnKata();
+  const start = `${pack.read(STATEMENT)}\n`;
+  const build = async (parts: string) => {
+    pack.write(STATEMENT, start + parts);
+    return { ...(await pack.build()), parts: pack.read(STATEMENT).slice(start.length) };
+  };
+  expect((await build(`${generated}${budgets}`)).parts).toMatch(/class RangeSet[^#]*cover[^#]*$/);
+  expect((await build("## Interface\n\n```ts\n```\n")).parts).toContain("cover(");
+  expect((await build(`${budgets}\nBe quick.\n`)).parts).toBe("## Budgets\n\nBe quick.\n");
+  const written = `## Interface\n\n\`\`\`ts\nset.cover(1, 2);\n\`\`\`\n\n${budgets?.replace("30×", "Some")}`;
+  const kept = await build(written);
+  expect(kept).toMatchObject({ code: 0, parts: written });
+  expect(kept.text).toMatch(/kept the interface[^]*kept the budgets[^]*author docs/);
+});
+
+test("Python's files are generated only if they are missing, and its notes need no NOTES.md", async () => {
+  const pack = await coachesPack("snake");
+  pack.writeOwnKata();
+  mkdirSync(join(pack.dir, "katas/basics/range-set/python"));
+  pack.write("katas/basics/range-set/python/python.yaml", "{}\n");
+  pack.write("katas/basics/range-set/python/stub.py", "# Mine\n");
+  pack.write("solutions/basics/range-set/NOTES.python.md", "## Idea\n\nUse bisect.\n");
+  const kinds: Record<string, string> = {};
+  for await (const { file, kind } of finishKata(pack.own()))
+    if (file.includes("python")) kinds[basename(file)] = kind;
+  expect(kinds).toEqual({
+    "interface.json": "generated",
+    "README.md": "generated",
+    "stub.py": "outdated",
+  });
+  expect(pack.read("katas/basics/range-set/python/stub.py")).toBe("# Mine\n");
+  expect(readNotes(inLanguage(pack.own(), "python").paths)).toContain("Use bisect.");
+});
+
+test("a deletion is reported even if a later step fails", async () => {
+  const pack = await coachesPack("broken");
+  pack.write(STUB, RANGE_SET[STUB]!);
+  pack.write("spec/basics/range-set/range-set.bench.ts", 'throw new Error("broken");\n');
+  const { code, text } = await pack.build();
+  expect(code).not.toBe(0);
+  expect(text).toMatch(/Deleted .*NOTES\.md/);
+});
+
+test("students get the files that a kata imports or links to, unless they hold a solution", async () => {
+  const pack = await coachesPack("linked");
+  pack.writeOwnKata();
+  const files = {
+    "shapes.ts": 'export type { Point } from "./point.ts";\n',
+    "point.ts": "export type Point = number;\n",
+    "line.svg": "<svg/>",
+    "answer.ts": RANGE_SET_SOLUTION,
+    "draft.txt": "Merge the ranges.",
+  };
+  for (const [name, text] of Object.entries(files))
+    pack.write(`katas/basics/range-set/${name}`, text);
+  pack.edit(
+    "spec/basics/range-set/range-set.spec.ts",
+    "\n",
+    '\nimport type { Point } from "../../../katas/basics/range-set/shapes.ts";\n',
+  );
+  pack.edit(STATEMENT, "## Contract", "![A line](line.svg) [More](./answer.ts)\n\n## Contract");
+  expect(await pack.build()).toMatchObject({
+    code: 0,
+    text: expect.stringContaining("answer.ts, which holds a solution"),
+  });
+  const copy = join(pack.dir, "linked-for-students/katas/basics/range-set");
+  expect(Object.keys(files).filter((name) => existsSync(join(copy, name)))).toEqual([
+    "shapes.ts",
+    "point.ts",
+    "line.svg",
+  ]);
+});
+
+test("the copy for an autograder only warns of the example's text", async () => {
+  const pack = await coachesPack("warned");
+  pack.writeOwnKata();
+  pack.deleteExample();
+  pack.edit(STATEMENT, "## Contract", "How would several servers share one quota?\n\n## Contract");
+  expect(await pack.build()).toMatchObject({ code: 4 });
+  skipProof(pack.dir, pack.dir);
+  let text = "";
+  const stderr = { write: (more: string) => (text += more) };
+  const base = { ...createContext(process), cwd: pack.dir, stderr };
+  const ctx = { ...base, packs: resolvePacks(base, [pack.dir]) };
+  await buildForStudents(ctx, pack.choose().contents, `${pack.dir}-copy`, "warn");
+  expect(text).toMatch(/Warning: .*README.md:\d+: text of the example/);
 });
 
 test("author docs empties the table of a chapter whose last kata is gone", async () => {
@@ -171,6 +287,12 @@ test("a build on a machine that is too busy to time the reference exits with 5",
   const notMeasured = [{ check: "reference-passes" }];
   const result = { ...cleanVerification("busy/high-water-mark"), notMeasured };
   const face = { verify: async () => [{ result, isCached: false }] } as unknown as Face;
-  const built = buildForStudents(ctx, readPackContents(readPack(cwd, cwd)), `${cwd}-copy`, face);
+  const built = buildForStudents(
+    ctx,
+    readPackContents(readPack(cwd, cwd)),
+    `${cwd}-copy`,
+    "refuse",
+    face,
+  );
   await expect(built).rejects.toMatchObject({ code: "too-busy", exit: 5 });
 });

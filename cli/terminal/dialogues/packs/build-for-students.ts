@@ -1,10 +1,9 @@
 import { existsSync, readdirSync, readFileSync, rmSync } from "node:fs";
-import { basename, join, relative } from "node:path";
+import { join, relative } from "node:path";
 import { sharedSources } from "../../../../graders/designs/index.ts";
 import {
   describeFileError,
   designTasksDir,
-  filesUnder,
   isInside,
   isSystemFile,
   pathFrom,
@@ -13,14 +12,11 @@ import {
   shellWord,
 } from "../../../../graders/files/index.ts";
 import {
-  familyFiles,
-  findKatas,
   hasPythonPort,
   kataPaths,
   kataTrees,
   measureReference,
   packManifest,
-  pythonPaths,
   readCoachProof,
   readPack,
   SHARED_RULES,
@@ -42,6 +38,10 @@ import type { CliContext } from "../../../context.ts";
 import type { Face } from "../../../workspace/face.ts";
 import { findLeaks, type Leak } from "../../../workspace/packs/authoring/find-leaks.ts";
 import { findTemplateText } from "../../../workspace/packs/authoring/find-template-text.ts";
+import {
+  type StudentsFiles,
+  studentsFiles,
+} from "../../../workspace/packs/authoring/students-files.ts";
 import { findingLine } from "../../../workspace/packs/contents/contents-text.ts";
 import { filesForPractice } from "../../../workspace/packs/contents/design-task-files.ts";
 import {
@@ -58,6 +58,7 @@ const MAX_LISTED = 30;
 
 /**
  * Checks a pack, prints advice on its katas, and writes to `dir` only what students need of it.
+ * @param onUnfitText what to do if students would read an example's text, or a solution in a kata's own files
  * @returns the fingerprint of what was written
  * @throws KataError `pack-unproven`, `pack-faulty`, `pack-not-built`, `too-busy`
  */
@@ -65,6 +66,7 @@ export async function buildForStudents(
   ctx: CliContext,
   contents: PackContents,
   dir: string,
+  onUnfitText: "refuse" | "warn",
   face: Face = terminalFace(ctx),
 ): Promise<string> {
   const { pack, katas } = contents;
@@ -80,18 +82,19 @@ export async function buildForStudents(
   const adviceTexts: string[] = [];
   for (const kata of katas) {
     const { slug } = kata;
-    const leaks = findLeaks(
-      kata,
-      sharedFiles(kata).filter((file) => !isStray(file, kata)),
-    );
-    const inFiles = [...findTemplateText(kata), ...leaksToRefuse(kata, leaks)];
-    if (inFiles.length > 0) throw unfit(ctx, kata, inFiles);
+    const shared = studentsFiles(kata);
+    const leaks = findLeaks(kata, shared.kept);
+    const templateText = findTemplateText(kata);
+    const inFiles = [...templateText, ...leaksToRefuse(kata, leaks)];
+    if (onUnfitText === "refuse" && inFiles.length > 0) throw unfit(ctx, kata, inFiles);
+    for (const finding of templateText.slice(0, MAX_LISTED))
+      ctx.stderr.write(withoutControls(`Warning: ${findingLine(ctx.cwd, finding)}\n`));
     const { harms, advice, hasRun } = await checkFitness(ctx, face, kata, true);
     if (harms.length > 0) throw unfit(ctx, kata, harms);
     if (!hasRun) throw new KataError("too-busy");
     const verify = `kata --pack ${shellWord(pathFrom(ctx.cwd, pack.root))} author verify ${slug}`;
     adviceTexts.push(adviceText(ctx, kata, advice, verify));
-    warnOfLeaks(ctx, kata, leaks);
+    warnOfLeaks(ctx, kata, shared, leaks);
     if (existsSync(kata.paths.bench)) ctx.stderr.write(`Measuring the reference of ${slug}…\n`);
     const measure = (language: Language): Promise<ReferenceCosts> =>
       untilInterrupted((signal) => measureReference(kata, language, signal));
@@ -166,7 +169,7 @@ function filesForStudents(contents: PackContents): Map<string, string | Buffer> 
     });
     if (existsSync(kata.paths.cards))
       files.set(relative(root, cards), readFileSync(kata.paths.cards));
-    for (const file of sharedFiles(kata)) if (!isStray(file, kata)) copy(file);
+    for (const file of studentsFiles(kata).kept) copy(file);
     if (!existsSync(kata.paths.examples))
       files.set(relative(root, kata.paths.examples), starterTests(kata));
     // Equivalent mutants quote the reference, and waivers describe it.
@@ -174,26 +177,6 @@ function filesForStudents(contents: PackContents): Map<string, string | Buffer> 
     files.set(relative(root, kata.paths.manifest), jsonText({ ...manifest, waivers: [] }));
   }
   return files;
-}
-
-/**
- * The files in a kata's folder, its spec and its families. In a flat spec folder, other katas' specs
- * are excluded.
- */
-function sharedFiles({ root, slug, paths }: Kata): string[] {
-  const others = paths.isFlat ? findKatas(root).filter((it) => it.slug !== nameOf(slug)) : [];
-  const spec = filesUnder(paths.specDir).filter(
-    (file) => !others.some((other) => basename(file).startsWith(`${other.slug}.`)),
-  );
-  // Python leaves a compiled copy of a solution behind when the coach runs the example tests on it.
-  const own = filesUnder(paths.kataDir).filter((file) => !file.endsWith(".pyc"));
-  return [...own, ...spec, ...familyFiles(paths)];
-}
-
-/** Notes or backups beside a spec or a statement may give the solution away. A spec can import only TypeScript. */
-function isStray(file: string, { paths }: Kata): boolean {
-  if (!isInside(paths.kataDir, file)) return !file.endsWith(".ts");
-  return ![...Object.values(paths), ...Object.values({ ...pythonPaths(paths) })].includes(file);
 }
 
 /** Gives `kata test` something to run, and the student a file for tests. */
@@ -231,19 +214,27 @@ function leaksToRefuse({ paths }: Kata, leaks: readonly Leak[]): Finding[] {
     }));
 }
 
-function warnOfLeaks(ctx: CliContext, kata: Kata, leaks: readonly Leak[]): void {
-  for (const file of sharedFiles(kata)) {
-    const name = relative(kata.root, file);
-    if (isStray(file, kata))
-      ctx.stderr.write(
-        `Warning: left out ${name}, which kata does not use and which may give a solution away.\n` +
-          (isInside(kata.paths.kataDir, file)
-            ? ""
-            : "Move it out of spec/ and build again, so that students have your spec hash.\n"),
-      );
-    else if (leaks.some((leak) => leak.file === file))
-      ctx.stderr.write(`Warning: students can read ${name}, and it is much like a solution.\n`);
-  }
+function warnOfLeaks(
+  ctx: CliContext,
+  { root, paths }: Kata,
+  { unused, solutions }: StudentsFiles,
+  leaks: readonly Leak[],
+): void {
+  for (const file of unused)
+    ctx.stderr.write(
+      `Warning: left out ${relative(root, file)}, which kata does not use and which may give a solution away.\n` +
+        (isInside(paths.kataDir, file)
+          ? ""
+          : "Move it out of spec/ and build again, so that students have your spec hash.\n"),
+    );
+  for (const file of solutions)
+    ctx.stderr.write(
+      `Warning: left out ${relative(root, file)}, which holds a solution.\nRemove the import or link that names this file, because it fails for students.\n`,
+    );
+  for (const { file } of leaks)
+    ctx.stderr.write(
+      `Warning: students can read ${relative(root, file)}, and it is much like a solution.\n`,
+    );
 }
 
 /** Lists the findings that keep a kata from students, each line of a file once. */

@@ -1,38 +1,85 @@
 import { readFileSync, rmSync } from "node:fs";
 import { join } from "node:path";
-import { saveFile, withCrlf, withLf } from "../../../../graders/files/index.ts";
-import { generatedPythonFiles, writeManifest } from "../../../../graders/katas/index.ts";
+import { saveFile, withCrlf } from "../../../../graders/files/index.ts";
+import {
+  declarationsOf,
+  generatedPythonFiles,
+  parseStatement,
+  writeManifest,
+} from "../../../../graders/katas/index.ts";
 import type { Kata } from "../../../../graders/model/index.ts";
-import { isWrittenFrom, kataTemplates, keepsInterfaceOf, textOf } from "./kata-templates.ts";
-import { refreshStatement } from "./refresh-statement.ts";
+import { interfaceBlockOf } from "./generated-parts.ts";
+import {
+  isTextOf,
+  isWrittenFrom,
+  kataTemplates,
+  keepsInterfaceOf,
+  textOf,
+} from "./kata-templates.ts";
+import { budgetsIn, refreshBudgets, refreshInterface } from "./refresh-statement.ts";
 
-/** The files that `finishKata` has changed. */
-export interface KataChanges {
-  readonly deleted: readonly string[];
-  readonly updated: readonly string[];
-}
+/** What `finishKata` did to a file. An outdated part was left alone, because it may be the author's. */
+export type KataChange = { readonly file: string } & (
+  | { readonly kind: "deleted" }
+  | { readonly kind: "dropped"; readonly fields: readonly string[] }
+  | { readonly kind: "generated" | "outdated"; readonly part?: "interface" | "budgets" }
+);
 
 /**
  * Does the chores that are left when an author has replaced an example's stub, reference, spec and
  * statement. The pack itself changes, because a class is graded with it, by the same spec hash.
+ * Each change is yielded as soon as it is made, since a later step may throw.
  */
-export async function finishKata(kata: Kata): Promise<KataChanges> {
-  const deleted = leftoverFiles(kata);
-  for (const file of deleted) rmSync(file);
-  const updated = dropLeftoverFields(kata) ? [kata.paths.manifest] : [];
-  const { statement } = kata.paths;
-  const page = readFileSync(statement, "utf8");
-  const fresh = await refreshStatement(withLf(page), kata);
-  if (fresh !== withLf(page)) {
-    saveFile(statement, page.includes("\r\n") ? withCrlf(fresh) : fresh);
-    updated.push(statement);
+export async function* finishKata(kata: Kata): AsyncGenerator<KataChange> {
+  for (const file of leftoverFiles(kata)) {
+    rmSync(file);
+    yield { kind: "deleted", file };
   }
+  yield* dropLeftoverFields(kata);
+  yield* finishInterface(kata);
+  yield* finishBudgets(kata);
   for (const [file, text] of pythonFiles(kata)) {
-    if (text === textOf(file)) continue;
-    saveFile(file, text);
-    updated.push(file);
+    if (textOf(file) === "") {
+      saveFile(file, text);
+      yield { kind: "generated", file };
+    } else if (textOf(file) !== text) yield { kind: "outdated", file };
   }
-  return { deleted, updated };
+}
+
+function* finishInterface(kata: Kata): Generator<KataChange> {
+  const { statement: file, stub } = kata.paths;
+  const page = textOf(file);
+  const shown = interfaceIn(page);
+  if (shown === declarationsOf(textOf(stub)).trim()) return;
+  const fresh = refreshInterface(page, kata);
+  if (fresh === page) return;
+  const isReplaceable =
+    shown === "" || kataTemplates().some((it) => isTextOf(shown, declarationsOf(it.stub)));
+  if (isReplaceable) saveStatement(file, fresh);
+  yield { kind: isReplaceable ? "generated" : "outdated", file, part: "interface" };
+}
+
+async function* finishBudgets(kata: Kata): AsyncGenerator<KataChange> {
+  const file = kata.paths.statement;
+  const page = textOf(file);
+  const fresh = await refreshBudgets(page, kata);
+  if (fresh === page) return;
+  const shown = budgetsIn(page);
+  const isReplaceable =
+    shown === "" || kataTemplates().some(({ statement }) => budgetsIn(statement) === shown);
+  if (isReplaceable) saveStatement(file, fresh);
+  yield { kind: isReplaceable ? "generated" : "outdated", file, part: "budgets" };
+}
+
+/** The code under `## Interface`, without the bodies that only throw. */
+function interfaceIn(page: string): string {
+  return declarationsOf(
+    interfaceBlockOf(page) ?? parseStatement(page).interface?.code ?? "",
+  ).trim();
+}
+
+function saveStatement(file: string, page: string): void {
+  saveFile(file, readFileSync(file, "utf8").includes("\r\n") ? withCrlf(page) : page);
 }
 
 /** The files that are exactly an example's, and belong to a stub that is gone. No work is lost with them. */
@@ -50,7 +97,7 @@ function leftoverFiles(kata: Kata): string[] {
 }
 
 /** Removes the levels and the sample request of the example service from kata.json, if the service is another. */
-function dropLeftoverFields(kata: Kata): boolean {
+function* dropLeftoverFields(kata: Kata): Generator<KataChange> {
   for (const template of kataTemplates()) {
     const start = template.manifest.indexOf('"serve"');
     if (start < 0 || keepsInterfaceOf(kata, template)) continue;
@@ -62,9 +109,8 @@ function dropLeftoverFields(kata: Kata): boolean {
     writeManifest(kata.paths.manifest, () =>
       Object.fromEntries(fields.map((it) => [it, undefined])),
     );
-    return true;
+    yield { kind: "dropped", file: kata.paths.manifest, fields };
   }
-  return false;
 }
 
 /** kata.json without the defaults that its schema adds. */

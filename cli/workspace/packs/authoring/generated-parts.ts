@@ -7,6 +7,7 @@ import {
 } from "../../../../graders/model/index.ts";
 
 const LINE = /\S.{0,104}(?= |$)/g;
+const INTERFACE_BLOCK = /(## Interface\n(?:(?!\n## )[\s\S])*?```ts\n)([\s\S]*?)```/;
 
 /**
  * Replaces the text between `<!-- name:begin … -->` and `<!-- name:end -->`.
@@ -19,16 +20,20 @@ export function replacePart(markdown: string, name: string, body: string): strin
   return markdown.replace(part, (_, begin: string, end: string) => `${begin}\n\n${body}\n\n${end}`);
 }
 
+/** The code that `replaceInterface` would replace. */
+export function interfaceBlockOf(statement: string): string | undefined {
+  return INTERFACE_BLOCK.exec(statement)?.[2];
+}
+
 /** Replaces the first TypeScript block under `## Interface` with the stub, or adds one. */
 export function replaceInterface(statement: string, stub: string): string {
-  const block = /(## Interface\n(?:(?!\n## )[\s\S])*?```ts\n)[\s\S]*?(```)/;
-  if (!block.test(statement)) {
+  if (!INTERFACE_BLOCK.test(statement)) {
     return statement.replace(
       "## Interface\n",
       (heading) => `${heading}\n\`\`\`ts\n${stub}\`\`\`\n`,
     );
   }
-  return statement.replace(block, (_, before: string, after: string) => `${before}${stub}${after}`);
+  return statement.replace(INTERFACE_BLOCK, (_, before: string) => `${before}${stub}\`\`\``);
 }
 
 /** The katas of one chapter, in the recommended order. */

@@ -1,6 +1,7 @@
 import { existsSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { PACKAGE_ROOT, withLf } from "../../../../graders/files/index.ts";
+import { valueExports } from "../../../../graders/katas/index.ts";
 import type { Kata } from "../../../../graders/model/index.ts";
 import { answersOf, SCAFFOLDS } from "./scaffolds.ts";
 
@@ -21,6 +22,8 @@ export interface KataTemplate {
 }
 
 const PLACEHOLDER = /\{\{[^}]*\}\}\}?/g;
+/** A method's name, or the `op` of a request: a simulated node has those in place of methods. */
+const METHOD = /(?:^|[{;])\s*(?:(?:public|async) )*(\w+)\s*[(<]|\bop: ["'](\w+)/gm;
 
 /** Every example that an author can start from: those of `kata author new`, and that of `kata pack new`. */
 export function kataTemplates(): KataTemplate[] {
@@ -32,13 +35,18 @@ export function kataTemplates(): KataTemplate[] {
 
 /** Whether a file is exactly what this template wrote, for any slug, title and class name. */
 export function isWrittenFrom(file: string, source: string): boolean {
+  return isTextOf(textOf(file), source);
+}
+
+/** Like `isWrittenFrom`, for a part of a file. */
+export function isTextOf(text: string, source: string): boolean {
   const pattern = source
     .trim()
     .replaceAll(/[$()*+.?[\\\]^|]/g, String.raw`\$&`)
     .replaceAll("{{title}}", ".+")
     .replaceAll(PLACEHOLDER, String.raw`[\w./-]+`)
     .replaceAll(/[{}]/g, String.raw`\$&`);
-  return existsSync(file) && source !== "" && new RegExp(`^${pattern}$`).test(textOf(file).trim());
+  return source !== "" && new RegExp(`^${pattern}$`).test(text.trim());
 }
 
 /** Whether a kata is an example that its author has neither changed nor chosen to hand out. */
@@ -49,10 +57,13 @@ export function isUnwritten({ paths }: Kata): boolean {
   );
 }
 
-/** Whether a kata's stub still has every name of the example's stub, so that the example's code may fit it. */
+/**
+ * Whether a kata's stub still has the exported values and the methods of the example's stub, so that
+ * the example's code may fit it. That code does not depend on the names of parameters and types.
+ */
 export function keepsInterfaceOf({ paths }: Kata, template: KataTemplate): boolean {
   const own = new Set(namesIn(textOf(paths.stub)));
-  return namesIn(template.stub.replaceAll(PLACEHOLDER, "")).every((name) => own.has(name));
+  return namesIn(template.stub).every((name) => own.has(name));
 }
 
 /** A file's text, or "" if it is missing. */
@@ -60,8 +71,10 @@ export function textOf(file: string): string {
   return existsSync(file) ? withLf(readFileSync(file, "utf8")) : "";
 }
 
-function namesIn(code: string): string[] {
-  return code.replaceAll(/\/\*[^]*?\*\/|\/\/.*|".*?"/g, "").match(/\w+/g) ?? [];
+function namesIn(stub: string): string[] {
+  const code = stub.replaceAll(/\/\*[^]*?\*\/|\/\/.*/g, "");
+  const methods = [...code.matchAll(METHOD)].map(([, method, op]) => method ?? op ?? "");
+  return [...valueExports(code), ...methods.filter((name) => name !== "constructor")];
 }
 
 function templateFrom(pathOf: (name: string) => string, answers: readonly string[]): KataTemplate {

@@ -9,21 +9,34 @@ import {
 import type { Kata } from "../../../../graders/model/index.ts";
 import { actList, budgetTable, replaceInterface, replacePart } from "./generated-parts.ts";
 
-/** The table of budgets, with its heading if nothing else stands between the two. */
-const BUDGETS = /(?:^## Budgets\s+)?<!-- budgets:begin[^]*?<!-- budgets:end -->\s*/m;
+const BUDGETS = /<!-- budgets:begin[^>]*-->([^]*?)<!-- budgets:end -->\s*/;
+const EMPTY_BUDGETS_SECTION = /^## Budgets\s*(?=^## |(?![^]))/m;
 
 /** A statement with its generated parts up to date: the interface, and the table of budgets. */
 export async function refreshStatement(page: string, kata: Kata): Promise<string> {
-  const stub = withLf(readFileSync(kata.paths.stub, "utf8"));
+  return await refreshBudgets(refreshInterface(page, kata), kata);
+}
+
+export function refreshInterface(page: string, { paths }: Kata): string {
+  const stub = withLf(readFileSync(paths.stub, "utf8"));
   const declarations = declarationsOf(stub);
-  if (!BUDGETS.test(page)) {
-    const isCurrent = parseStatement(page).interface?.code.trim() === declarations.trim();
-    // An older pack shows the whole stub, and must not go out of date with an upgrade.
-    return isCurrent ? page : replaceInterface(page, stub);
-  }
-  const fresh = replaceInterface(page, declarations);
+  if (BUDGETS.test(page)) return replaceInterface(page, declarations);
+  const isCurrent = parseStatement(page).interface?.code.trim() === declarations.trim();
+  // An older pack shows the whole stub, and must not go out of date with an upgrade.
+  return isCurrent ? page : replaceInterface(page, stub);
+}
+
+/** A kata without budgets loses the table, and its heading if the section is then empty. */
+export async function refreshBudgets(page: string, kata: Kata): Promise<string> {
+  if (!BUDGETS.test(page)) return page;
   if (kata.manifest.kind === "system")
-    return replacePart(fresh, "budgets", actList(await declaredActs(kata)));
-  if (!existsSync(kata.paths.bench)) return fresh.replace(BUDGETS, "");
-  return replacePart(fresh, "budgets", budgetTable(await declaredBudgets(kata)));
+    return replacePart(page, "budgets", actList(await declaredActs(kata)));
+  if (!existsSync(kata.paths.bench))
+    return page.replace(BUDGETS, "").replace(EMPTY_BUDGETS_SECTION, "");
+  return replacePart(page, "budgets", budgetTable(await declaredBudgets(kata)));
+}
+
+/** The text between the markers of the budgets, or "" if there is none. */
+export function budgetsIn(page: string): string {
+  return BUDGETS.exec(page)?.[1]?.trim() ?? "";
 }

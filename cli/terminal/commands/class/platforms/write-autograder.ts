@@ -76,7 +76,7 @@ export async function writeAutograder(ctx: CliContext, autograder: Autograder): 
       if (isReadByStudents && !pack.isForStudents) {
         const slugs = autograder.designs.map(({ source }) => source.slug);
         const contents = narrowContents(readPackContents(pack), katas, slugs);
-        const fingerprint = await buildForStudents(ctx, contents, target);
+        const fingerprint = await buildForStudents(ctx, contents, target, "warn");
         steps.push(`Students run: kata pack add ${packPath(pack)} --fingerprint ${fingerprint}`);
       } else copyPack(pack, target);
     }
