@@ -1,4 +1,4 @@
-import { equal, type WorkedCases } from "kata/harness";
+import { equal, onShortStack, type WorkedCases } from "kata/harness";
 import type * as Stub from "../../../katas/apis/protobuf-codec/stub.ts";
 import { one } from "./inputs.ts";
 
@@ -13,6 +13,12 @@ export function listCases({ encode, decode }: Pick<typeof Stub, "encode" | "deco
         2 ** 22 + 1,
         "the decoded length",
       );
+    },
+    "a list of 38,000 ones is encoded and decoded, and most of the stack is in use": () => {
+      const type = { fields: [{ name: "a", number: 1, type: "int32", repeated: true }] } as const;
+      const a = Array.from({ length: 38_000 }, () => 1);
+      const decoded = onShortStack(() => decode(type, encode(type, { a })));
+      equal((decoded["a"] as number[]).length, 38_000, "the decoded length");
     },
     "an empty packed record lies between two elements": () => {
       const type = { fields: [{ name: "a", number: 1, type: "int32", repeated: true }] } as const;

@@ -62,5 +62,17 @@ export const bench = defineBench<Subject>("protobuf-codec", {
       maxExcess: 0.4,
       setup: roundTrip,
     },
+    {
+      // In a round trip, the time of `encode` hides most of a slow `decode`.
+      id: "decode-grows",
+      rule: 12,
+      what: "decoding a packed list, by its length",
+      sizes: [500, 5_000, 50_000],
+      maxExcess: 0.4,
+      setup: ({ encode, decode }, size) => {
+        const bytes = encode(series, { values: Array.from({ length: size }, () => 2 ** 30 - 1) });
+        return () => decode(series, bytes);
+      },
+    },
   ],
 });
