@@ -22,5 +22,15 @@ export const bench = defineBench<typeof Stub>("normalization", {
             ask({ columns, dependencies }),
           ),
     },
+    {
+      id: "many-superkeys",
+      rule: 11,
+      what: "keys of a table with 10 columns, where nine subsets in ten are superkeys",
+      maxRatio: 50,
+      setup:
+        ({ candidateKeys }) =>
+        () =>
+          candidateKeys({ columns, dependencies: [...dependencies, { from: ["J"], to: ["A"] }] }),
+    },
   ],
 });
