@@ -1,5 +1,13 @@
 /** Worked cases for `news-feed`: sizes and values that its generators do not reach. */
-import { equal, neighbors, stringify, throws, upTo, type WorkedCases } from "kata/harness";
+import {
+  equal,
+  neighbors,
+  onShortStack,
+  stringify,
+  throws,
+  upTo,
+  type WorkedCases,
+} from "kata/harness";
 import type * as Stub from "../../../katas/case-studies/news-feed/stub.ts";
 
 export function depthCases({ NewsFeed }: Pick<typeof Stub, "NewsFeed">): WorkedCases {
@@ -40,6 +48,13 @@ export function crowdCases({ NewsFeed }: Pick<typeof Stub, "NewsFeed">): WorkedC
             [3, 2, 1],
             `IDs in the feed of ${user}`,
           );
+      },
+    "with a threshold of Infinity, an author with 38,000 followers posts; most of the stack is in use":
+      () => {
+        const feed = new NewsFeed({ celebrityThreshold: Infinity });
+        for (const i of upTo(38_000)) feed.follow(`u${i}`, "star");
+        onShortStack(() => feed.postTweet("star", "hi"));
+        equal(feed.getNewsfeed("u37999", 9).tweets.length, 1, "tweets in the last follower's feed");
       },
   };
 }

@@ -14,17 +14,18 @@ export const bench = defineBench<typeof Stub>("news-feed", {
     {
       id: "heavy-reader",
       rule: 10,
-      what: "5 posts, and 10 pages of 100 for users who follow 300 authors",
+      what: "5 posts, and 10 pages of 200 for users who follow 300 authors",
       maxRatio: 30,
       setup: ({ NewsFeed }) => {
         const feed = new NewsFeed();
-        const [authors, readers] = [namesOf("author", 400), namesOf("reader", 10)];
+        const [authors, readers] = [namesOf("author", 320), namesOf("reader", 10)];
         for (const [r, reader] of readers.entries()) {
-          for (let i = 0; i < 300; i += 1) feed.follow(reader, authors[(25 * r + 3 * i) % 400]!);
+          for (let i = 0; i < 300; i += 1) feed.follow(reader, authors[(25 * r + 3 * i) % 320]!);
         }
         const random = new SeededRandom(1);
-        for (let i = 0; i < 40_000; i += 1) feed.postTweet(authors[random.below(400)]!, "hi");
-        return postsAndReads(feed, authors, readers, 100);
+        // About a page for each author.
+        for (let i = 0; i < 64_000; i += 1) feed.postTweet(authors[random.below(320)]!, "hi");
+        return postsAndReads(feed, authors, readers, 200);
       },
     },
   ],

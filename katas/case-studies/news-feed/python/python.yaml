@@ -12,4 +12,6 @@ example: |
   feed.get_newsfeed("ann", 2, page.next_cursor)  # tweet 1; next_cursor is None
 replace:
   "`Heap` from `kata_kit`": "`heapq.merge` and `bisect`"
+  ", which are too many to spread into a call, as in `push(...followers)`": ""
+  "One test has 38,000 followers, with most of the stack in use. To see an overflow there yourself, try 200,000.": "One test has 38,000 followers."
   "TypeError": "ValueError"
