@@ -63,12 +63,15 @@ function runNote({ times, seed, verdict, options }: GradeReport): string {
   return `${took} A property tests a rule on many inputs, here from seed ${seed}.`;
 }
 
-function partsOf({ score, isSystem }: GradeReport): string {
+function partsOf({ score, isSystem, budgets }: GradeReport): string {
   const earned = `${formatPoints(score.properties)}/${PROPERTY_POINTS}`;
   const bonus = `${formatPoints(score.budgets)}/${BUDGET_POINTS}`;
-  return isSystem === true
-    ? `(properties and load tests ${earned}, bonus for passing them all ${bonus})`
-    : `(properties ${earned}, speed and memory ${bonus})`;
+  if (isSystem === true)
+    return `(properties and load tests ${earned}, bonus for passing them all ${bonus})`;
+  // A pack's kata may have no budgets, and then gives their points without measuring.
+  if (budgets.length === 0 && score.budgets > 0)
+    return `(properties ${earned}, and ${bonus} since this kata sets no limit on speed or memory)`;
+  return `(properties ${earned}, speed and memory ${bonus})`;
 }
 
 function paintTitle(report: GradeReport, title: string, style: Style): string {

@@ -16,6 +16,7 @@ import { VerdictCard } from "./verdict-card.tsx";
 
 export function GradeSummary({ report }: { readonly report: GradeReport }): ReactNode {
   const { score, isSystem } = report;
+  const hasNoBudgets = report.budgets.length === 0 && score.budgets > 0;
   const atStake = pointsAtStake(report);
   return (
     <VerdictCard
@@ -35,7 +36,7 @@ export function GradeSummary({ report }: { readonly report: GradeReport }): Reac
       {atStake === score.of && (
         <p className="soft">
           Properties: {formatPoints(score.properties)} of {PROPERTY_POINTS}.{" "}
-          {isSystem ? "Bonus for passing everything" : "Speed and memory"}:{" "}
+          {isSystem || hasNoBudgets ? "Bonus for passing everything" : "Speed and memory"}:{" "}
           {formatPoints(score.budgets)} of {BUDGET_POINTS}.
         </p>
       )}
