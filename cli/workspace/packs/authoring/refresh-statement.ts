@@ -21,9 +21,10 @@ export function refreshInterface(page: string, { paths }: Kata): string {
   const stub = withLf(readFileSync(paths.stub, "utf8"));
   const declarations = declarationsOf(stub);
   if (BUDGETS.test(page)) return replaceInterface(page, declarations);
-  const isCurrent = parseStatement(page).interface?.code.trim() === declarations.trim();
+  const shown = parseStatement(page).interface?.code.trim();
   // An older pack shows the whole stub, and must not go out of date with an upgrade.
-  return isCurrent ? page : replaceInterface(page, stub);
+  const isCurrent = shown === declarations.trim() || shown === stub.trim();
+  return isCurrent ? page : replaceInterface(page, declarations);
 }
 
 /** A kata without budgets loses the table, and its heading if the section is then empty. */
