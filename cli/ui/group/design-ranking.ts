@@ -36,6 +36,11 @@ export function designRanking({
       ...standings.flatMap(({ member, notes }) =>
         notes.length === 0 ? [] : `${member}: ${notes.join(" ")}`,
       ),
+      ...standings.flatMap(({ member, isOurAnswer }) =>
+        isOurAnswer
+          ? `${member}: Most of the requests are those of our answer, so this design does not count toward the overall standing.`
+          : [],
+      ),
       ...identical.map((names) => `These members have identical worksheets: ${names.join(", ")}.`),
     ].map((text) => ({ tone: "warn", text })),
     breakdown: checksOf(standings),

@@ -45,6 +45,19 @@ test("giving up counts for nothing, and a table that nobody else entered is no w
   expect(overall(shares)).toEqual(["1 ada: 1+0 100 0", "2 bob: 0+0 0 0"]);
 });
 
+test("a copy of our answer is no pass, and takes nobody's win", () => {
+  const designs = [
+    { member: "ada", place: 1, passes: true, ownPoints: 100, isOurAnswer: true },
+    { member: "bob", place: 2, passes: true, ownPoints: 80 },
+    { member: "cy", place: 3, passes: false, ownPoints: 50 },
+  ];
+  expect(overall([share("ada"), share("bob"), share("cy")], designs)).toEqual([
+    "1 bob: 0+1 80 1",
+    "2 ada: 0+0 0 0",
+    "2 cy: 0+0 0 0",
+  ]);
+});
+
 test("a kata counts once, and stays solved after a failing grade by a newer spec", () => {
   const [older, oldest] = [grade({ specHash: "b" }), grade({ specHash: "c" })];
   expect(overall([share("ada", grade(HALF), older, oldest)])).toEqual(["1 ada: 1+0 100 0"]);

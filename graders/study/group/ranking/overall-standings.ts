@@ -23,15 +23,17 @@ interface Tables extends Comparison {
   readonly mocks: readonly MockComparison[];
 }
 
-/** Ranks the members by their solved katas and passed designs, then by the points of those, then by wins. */
+/** Ranks the members by their solved katas and passed designs, then by the points of those, then by wins. A copy of our answer counts for nothing. */
 export function overallStandings(
   shares: readonly Share[],
   { katas, designs, mocks }: Tables,
 ): OverallStanding[] {
-  const passed = designs.flatMap(({ standings }) =>
-    standings.filter(({ passes, place }) => passes && place !== undefined),
+  const ownDesigns = designs.map(({ standings }) =>
+    standings.filter(({ place, isOurAnswer }) => place !== undefined && !isOurAnswer),
   );
-  const winners = [...katas, ...designs, ...mocks].flatMap(({ standings }) => winnersOf(standings));
+  const passed = ownDesigns.flat().filter(({ passes }) => passes);
+  const tables = [...ownDesigns, ...[...katas, ...mocks].map(({ standings }) => standings)];
+  const winners = tables.flatMap(winnersOf);
   const byName = shares.toSorted((a, b) => (a.as < b.as ? -1 : 1));
   const totals = byName.map(({ as: member, grades }) => {
     const kataPoints = pointsOfSolvedKatas(grades);
@@ -58,6 +60,8 @@ function pointsOfSolvedKatas(grades: Share["grades"]): number[] {
 function winnersOf(
   standings: readonly { readonly member: string; readonly place: number | undefined }[],
 ): string[] {
-  const isAnybodyBehind = standings.some(({ place = 1 }) => place > 1);
-  return isAnybodyBehind ? standings.flatMap((it) => (it.place === 1 ? it.member : [])) : [];
+  const places = standings.flatMap(({ place }) => place ?? []);
+  const best = Math.min(...places);
+  if (places.every((it) => it === best)) return [];
+  return standings.flatMap((it) => (it.place === best ? it.member : []));
 }

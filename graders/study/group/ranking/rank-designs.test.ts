@@ -2,6 +2,7 @@ import { expect, test } from "vitest";
 import { PACKAGE_ROOT } from "../../../files/package-root.ts";
 import { share } from "../../../fixtures/sample-shares.ts";
 import { SHORTENER_SHEETS } from "../../../fixtures/shortener-sheets.ts";
+import { wholeSheet } from "../../../fixtures/whole-shortener.ts";
 import { rankDesigns } from "./rank-designs.ts";
 
 const { sound, roomy, halfDrawn } = SHORTENER_SHEETS;
@@ -19,6 +20,12 @@ test("with equal challenges and points, the lower cost decides", async () => {
     { member: "sound", place: 1, points: 100, survived: { count: 7, of: 8 } },
     { member: "roomy", place: 2, points: 100, survived: { count: 8, of: 8 } },
   ]);
+});
+
+test("our answer is recognized with other sizes, and an own design is not", async () => {
+  const standings = await rank({ roomy, own: wholeSheet(3) });
+  const copies = standings.map((it) => [it.member, [it.passes, it.isOurAnswer]]);
+  expect(Object.fromEntries(copies)).toEqual({ roomy: [true, true], own: [true, false] });
 });
 
 test("challenges come before points", async () => {

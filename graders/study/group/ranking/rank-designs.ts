@@ -1,5 +1,7 @@
 import { type EqualGrade, gradeOnEqualTerms } from "../../../worksheets/equal-terms.ts";
 import { harderEvents, survives } from "../../../designs/review/compare/harder-events.ts";
+import { copiedRequests } from "../../../designs/review/compare/copied-requests.ts";
+import { calculateOurs } from "../../../designs/review/verdict/our-design.ts";
 import { calculateSheet } from "../../../designs/review/verdict/calculate-sheet.ts";
 import { CLEARLY_DEARER } from "../../../designs/review/compare/pair.ts";
 import type { System } from "../../../designs/task/system.ts";
@@ -31,6 +33,8 @@ export interface DesignResult {
   /** Without those for surviving on sizes that kata has chosen. These decide the place. */
   readonly ownPoints: number;
   readonly passes: boolean;
+  /** Whether it passes with most of its requests copied from our answer. */
+  readonly isOurAnswer: boolean;
   /** Undefined for a sheet that is not comparable, since it may face other challenges. */
   readonly challenges: ChallengeCount | undefined;
   /** False while a request does not work, or an open question prevents a pass. */
@@ -225,6 +229,7 @@ function outcomeOf(system: System, lastEdition: number, text: string): Outcome {
     points: pointsOf(report),
     ownPoints: toTenth(pointsOf(report) - sum(borrowed)),
     passes: report.reached,
+    isOurAnswer: report.reached && design !== undefined && copiesOurAnswer(system, terms.sheet),
     challenges: countChallenges(system, graded, isOnKatasSizes),
     isFinished:
       report.reached ||
@@ -249,6 +254,14 @@ function outcomeOf(system: System, lastEdition: number, text: string): Outcome {
     }),
     harderEvents: harder,
   };
+}
+
+function copiesOurAnswer(system: System, text: string): boolean {
+  const sheet = parseWorksheet(text);
+  const subject = sheetSubject(system, sheet);
+  if (subject === undefined) return false;
+  const { blueprint } = calculateSheet(subject, sheet);
+  return copiedRequests(blueprint, calculateOurs(subject).blueprint).isCopy;
 }
 
 /** @param isJudged whether the design carries the peak, on its author's own sizes */

@@ -1,6 +1,6 @@
-import type { Blueprint, Route } from "../../../designs/calculate/blueprint.ts";
-import { stepOf } from "../../../designs/design/design.ts";
+import type { Blueprint } from "../../../designs/calculate/blueprint.ts";
 import { findingsOf } from "../../../designs/review/advice/findings.ts";
+import { copiedRequests } from "../../../designs/review/compare/copied-requests.ts";
 import { readAssumptions } from "../../../designs/review/points/estimates/own-assumptions.ts";
 import { PASS_MARK_PERCENT } from "../../../designs/review/points/pass-mark.ts";
 import { calculateSheet } from "../../../designs/review/verdict/calculate-sheet.ts";
@@ -25,9 +25,6 @@ import { apiTrials, estimateTrials, keyTrials } from "./written-trials.ts";
 const FIRST = { system: "url-shortener", request: "redirect" } as const;
 /** Room for a load balancer. Whoever draws more has gone their own way. */
 const MAX_STEPS = 3;
-
-/** One short request can be the same as ours by chance. */
-const MIN_COPIED_REQUESTS = 2;
 
 interface Judgment extends Pick<Judged, "title" | "trials" | "isCopy" | "drawnShare"> {
   /** Whether a request that a pass needs has no step yet. */
@@ -62,8 +59,7 @@ export function judgeSheet(
   const { blueprint } = calculation;
   const begun = blueprint.routes.filter((it) => it.task !== undefined && it.hops.length > 0);
   const ours = calculateOurs(subject).blueprint;
-  const copied = begun.filter((it) => isSameAs(ours, it));
-  const isCopy = copied.length >= MIN_COPIED_REQUESTS && 2 * copied.length > begun.length;
+  const { copied, isCopy } = copiedRequests(blueprint, ours);
   const complete = begun.filter((it) => isComplete(blueprint, it));
   const isAsking = verdict.checks.some(
     ({ part, faults }) => part === undefined && faults.some(({ isQuestion }) => isQuestion),
@@ -93,14 +89,6 @@ export function judgeSheet(
   const drawnShare = complete.length / Object.keys(task.requests).length;
   const isHalfDrawn = verdict.requests.traced < verdict.requests.asked;
   return { title, trials: withoutUnsettled(design, trials), isCopy, drawnShare, isHalfDrawn };
-}
-
-function isSameAs(ours: Blueprint, route: Route): boolean {
-  const stepsOf = (it: Route | undefined): string =>
-    JSON.stringify(
-      it?.hops.map((hop) => [hop.from.name, hop.to.name, stepOf(hop), hop.attributes]),
-    );
-  return stepsOf(route) === stepsOf(ours.route(route.request ?? ""));
 }
 
 /** Whether a design is no more than a learner's first few boxes, which say nothing about their skills. */
