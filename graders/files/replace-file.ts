@@ -104,7 +104,6 @@ function withTempFile<T>(
   makeFolder(dirname(file));
   const old = lstatSync(file, { throwIfNoEntry: false });
   const keptMode = mode === undefined && old?.isFile() ? old.mode & 0o777 : undefined;
-  removeAbandonedTempFiles(dirname(file));
   const tempFile = tempFileIn(dirname(file));
   try {
     // Flushing is slow, so do it only when a power failure could destroy existing content.
@@ -113,6 +112,7 @@ function withTempFile<T>(
     // The umask may have cleared some bits.
     if (keptMode !== undefined && (statSync(tempFile).mode & 0o777) !== keptMode)
       chmodSync(tempFile, keptMode);
+    removeAbandonedTempFiles(tempFile);
     return commit(tempFile);
   } finally {
     rmSync(tempFile, { force: true });

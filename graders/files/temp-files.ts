@@ -1,6 +1,6 @@
 import { rmSync } from "node:fs";
 import { hostname } from "node:os";
-import { join } from "node:path";
+import { dirname, join } from "node:path";
 import { namesIn, statsOf } from "./look-up.ts";
 
 /** Up to version 0.7.0, the name did not say who was writing. */
@@ -16,10 +16,15 @@ export function tempFileIn(folder: string): string {
   return join(folder, `.kata-${crypto.randomUUID()}-${process.pid}@${thisHost()}.tmp`);
 }
 
-/** Deletes the temporary files that a killed process has left. Reads each folder only once. */
-export function removeAbandonedTempFiles(folder: string): void {
+/**
+ * Deletes the temporary files that a killed process has left. Reads each folder only once.
+ * @param newFile a file that was just written. Its folder is cleaned, and its time is the disk's current time.
+ */
+export function removeAbandonedTempFiles(newFile: string): void {
+  const folder = dirname(newFile);
   if (cleanedFolders.has(folder)) return;
   cleanedFolders.add(folder);
+  const nowMs = statsOf(newFile)?.mtimeMs ?? 0;
   for (const name of namesIn(folder)) {
     const match = TEMP_NAME.exec(name);
     if (match === null) continue;
@@ -27,7 +32,7 @@ export function removeAbandonedTempFiles(folder: string): void {
     const { pid, host } = match.groups ?? {};
     // In a shared folder, the writer may run on another machine.
     const wasKilled = host === thisHost() && hasEnded(Number(pid));
-    const ageMs = Date.now() - (statsOf(file)?.mtimeMs ?? 0);
+    const ageMs = nowMs - (statsOf(file)?.mtimeMs ?? nowMs);
     try {
       if (wasKilled || ageMs > MAX_AGE_MS) rmSync(file);
     } catch {
