@@ -1,6 +1,7 @@
 import MiniSearch from "minisearch";
 import { isFiller } from "../../../../graders/designs/index.ts";
 import { KNOWN_NAMES } from "./known-names.ts";
+import { SIMILAR_NAMES } from "./similar-names.ts";
 import type { Match, Passage } from "./passage.ts";
 import { BETWEEN_WORDS, correctionOf, isGeneric } from "./terms.ts";
 
@@ -77,7 +78,7 @@ function leadsByKey(passages: readonly Passage[]): Map<string, Lead[]> {
   const byAddress = new Map(passages.map((passage) => [passage.address, passage]));
   const pagesAt = (addresses = ""): Passage[] =>
     addresses.split(" ").flatMap((address) => byAddress.get(`/${address}`) ?? []);
-  for (const { names, same, similar } of KNOWN_NAMES) {
+  for (const { names, same, similar } of [...KNOWN_NAMES, ...SIMILAR_NAMES]) {
     for (const name of names.split(", ")) {
       for (const passage of pagesAt(same)) add({ name, passage, isSame: true });
       for (const passage of pagesAt(similar)) add({ name, passage, isSame: false });

@@ -7,6 +7,7 @@ import { groupMatches } from "./group-matches.ts";
 import { indexLibrary } from "./index-library.ts";
 import { indexNames } from "./index-names.ts";
 import { KNOWN_NAMES } from "./known-names.ts";
+import { SIMILAR_NAMES } from "./similar-names.ts";
 import { readExercises, readLessons, readManualAndAnswers } from "./read-passages.ts";
 
 const library = { root: PACKAGE_ROOT };
@@ -105,7 +106,7 @@ test.each(["zzzzqq", "Welp"])("“%s” matches nothing, and gets often asked pr
 });
 
 test("every known name leads to all the pages of its row", () => {
-  for (const { names, same = "", similar = "" } of KNOWN_NAMES) {
+  for (const { names, same = "", similar = "" } of [...KNOWN_NAMES, ...SIMILAR_NAMES]) {
     const wanted = `${same} ${similar}`.match(/\S+/g)?.map((address) => `/${address}`);
     for (const name of names.split(", ")) {
       const named = byName.whole(name).map(({ passage }) => passage.address);
