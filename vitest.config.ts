@@ -30,7 +30,7 @@ const SWEEPS = [
   "graders/designs/walk-through/{level/judge-level,options/step-options}.test.ts",
   "graders/rounds/design/{challenges/challenges,interviewer/interviewer,interviewer/typed-answers}.test.ts",
   "graders/rounds/design/{defense,events-agree,search-questions,probes/why/why}.test.ts",
-  "graders/study/{debrief/debrief,drills/flaws/flaws}.test.ts",
+  "graders/study/{debrief/debrief,debrief/edition-3-report,drills/flaws/flaws}.test.ts",
   "graders/worksheets/fourth-edition.test.ts",
 ];
 

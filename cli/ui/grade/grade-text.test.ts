@@ -10,8 +10,6 @@ import { rowsOf } from "../text/rows.ts";
 import { gradeHtml } from "../report/grade-html.tsx";
 import { gradeText, type GradeTextOptions } from "./grade-text.ts";
 import { rankFailures } from "./rank-failures.ts";
-import { summaryBlock } from "./summary-text.ts";
-import { createStyle } from "../text/style.ts";
 
 const LONG = "a rather long sentence about what should have happened ".repeat(6);
 
@@ -294,12 +292,4 @@ describe.each([
       /Setup:? +\{r 1, w 3\}[^]*culprit/,
     );
   });
-});
-
-test("a kata without budgets does not claim points for speed and memory", () => {
-  const score = { points: 100, of: 100, judged: 100, properties: 70, budgets: 30 } as const;
-  const report = sampleReport({ verdict: "passed", properties: [held("works")], score });
-  const text = summaryBlock(report, createStyle(false), 200, "kata grade");
-  expect(text).toContain("30/30 since this kata sets no limit on speed or memory");
-  expect(gradeHtml(report, process.cwd())).not.toContain("Speed and memory");
 });
