@@ -182,7 +182,7 @@ function filesForStudents(contents: PackContents): Map<string, string | Buffer> 
 /** Gives `kata test` something to run, and the student a file for tests. */
 function starterTests({ paths }: Kata): string {
   const names = valueExports(readFileSync(paths.stub, "utf8")).join(", ");
-  return render("class/starter.test.ts.hbs", { names });
+  return render("class/examples.test.ts.hbs", { names });
 }
 
 function packageForStudents({ root, namespace, format }: Pack): string {
