@@ -82,7 +82,8 @@ test.each([
   place.edit(PAGE, from, to);
   const { stdout } = await place.kata(["--pack", "../acme", "verify", "acme", "--json"]);
   const [{ findings, properties }] = JSON.parse(stdout).results;
-  expect(properties).toEqual([]);
+  // A broken mistake hurts no student, so the reference still runs. Forbidden code stops every run.
+  expect(properties.length > 0).toBe(check !== "reach");
   expect(findings).toMatchObject([{ check, file: join(place.pack, PAGE) }]);
   expect(place.read(PAGE).split("\n")[findings[0].line - 1]).toMatch(/^## /);
 });

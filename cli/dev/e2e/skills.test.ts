@@ -42,7 +42,7 @@ test("printing our answer makes a later design count for less", async () => {
   user.write(OWN, SHEET);
   await user.kata("worksheet", "grade", OWN);
   expect(await user.json("status", "--skill", "races")).toMatchObject({
-    evidence: [{ weight: 0.5, discounts: ["untimed", "answer-seen", "few-checks"] }],
+    evidence: [{ weight: 1, discounts: ["untimed", "answer-seen"] }],
   });
 });
 
