@@ -70,7 +70,7 @@ function findIn(file: string, sentences: readonly string[]): Finding[] {
   for (const sentence of new Set(sentences)) {
     const words = sentence.split(" ");
     if (words.length < MIN_WORDS || REUSABLE.some((start) => sentence.startsWith(start))) continue;
-    // An editor may have wrapped the lines anew.
+    // An editor may have rewrapped the lines.
     const pattern = words.map((word) => word.replaceAll(/\W/g, String.raw`\$&`)).join("\\s+");
     const [found] = new RegExp(pattern).exec(text) ?? [];
     if (found !== undefined) findings.push(findingAt(file, found));
