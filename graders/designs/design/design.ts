@@ -161,6 +161,8 @@ export interface Design {
   readonly pickable: Pickable;
   readonly partitions: ReadonlyMap<Box, Partitioning>;
   readonly proposals: readonly OpenQuestion[];
+  /** The lines with words that are read now, and that kata 0.7.0 dropped. Empty in an edition in which such words count. */
+  readonly newlyRead?: readonly { readonly line: number; readonly words: string }[];
   readonly problems: readonly DesignNote[];
   readonly remarks: readonly DesignNote[];
 }

@@ -1,4 +1,5 @@
 import { type Attribute, ATTRIBUTES, DURATION, isAttributeName } from "./attributes.ts";
+import { COLUMN_VALUES } from "./column-values.ts";
 import type { DesignTask } from "./design-parts.ts";
 import { POLICY_ATTRIBUTES } from "./policy-attributes.ts";
 
@@ -85,6 +86,52 @@ const BATCH_EVERY: Attribute = {
   form: DURATION,
 };
 
+/** The values that a write gives its columns. */
+const SET: Attribute = {
+  ask: "Which values does this write set?",
+  choices: {},
+  form: COLUMN_VALUES,
+};
+
+/** The values that a row must have to be read, written or deleted. They are compared by equality. */
+const WHERE: Attribute = {
+  ask: "Which values must the row have?",
+  choices: {},
+  form: COLUMN_VALUES,
+};
+
+/** What follows a step that finds a duplicate, or whose condition changes no row. */
+export const ON_CONFLICT: Attribute = {
+  ask: "What happens if this step finds a duplicate, or changes no row?",
+  choices: {
+    stop: "It stops there, and skips the later steps",
+    continue: "It goes on with the later steps",
+  },
+};
+
+/** How long a step waits before it runs, once. */
+const AFTER: Attribute = {
+  ask: "How long does this step wait before it runs?",
+  choices: { "10s": "Ten seconds", "10m": "Ten minutes" },
+  form: DURATION,
+};
+
+/** Whom a fan-out leaves out. */
+export const EXCEPT: Attribute = {
+  ask: "Does this fan-out leave anybody out?",
+  choices: {
+    largest: "It leaves out the accounts with the most followers",
+    none: "No, it runs for every account",
+  },
+};
+
+/** A condition in the user's words. kata shows it, and does not check it. */
+const CONDITION: Attribute = {
+  ask: "Under which condition does this step run?",
+  choices: {},
+  form: /^[^"[\]]+$/,
+};
+
 /** Attributes that a task's question of the same name overrides, because tasks may predate them. */
 const LATER_ATTRIBUTES = new Map([
   ...Object.entries(POLICY_ATTRIBUTES),
@@ -95,6 +142,12 @@ const LATER_ATTRIBUTES = new Map([
   ["split", SPLIT],
   ["input", INPUT],
   ["batchEvery", BATCH_EVERY],
+  ["set", SET],
+  ["where", WHERE],
+  ["onConflict", ON_CONFLICT],
+  ["after", AFTER],
+  ["except", EXCEPT],
+  ["if", CONDITION],
 ]);
 
 /** An attribute that every task has, and its name, for a name in any letter case. */
