@@ -99,6 +99,13 @@ test.each([
   expect([isComputed, remarks.map(({ rule }) => rule)]).toEqual([true, [remark]]);
 });
 
+test("the remark about `;` is made once, on the first line that has one", () => {
+  const put = "API->>DB: write rows [] first; or not\nAPI->>Worker: log it; or not";
+  const once = judgeToy({ put: put.split("\n")[0] }).remarks;
+  expect(once).toMatchObject([{ rule: "step-needs-escapes" }]);
+  expect(judgeToy({ put }).remarks).toEqual(once);
+});
+
 test("a step after an inner miss block gets the misses of the outer one", () => {
   const get =
     "API->>Redis: read rows\nopt miss\nAPI->>Memcached: read rows\nopt miss\nAPI->>DB: read rows\nend\nAPI->>Worker: log it\nend";

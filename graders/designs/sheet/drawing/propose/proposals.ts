@@ -1,11 +1,9 @@
-import type { DesignNote } from "../../../design/design.ts";
 import type { OpenQuestion } from "../../../design/open-question.ts";
 import type { Diagnostic } from "../../../text/diagnostic.ts";
 import type { NumberedLine } from "../../../text/numbered-line.ts";
 import type { Call } from "../call.ts";
-import { type Frame, STATEMENT_END } from "../read-sequence.ts";
+import type { Frame } from "../read-sequence.ts";
 import {
-  escapeForMermaid,
   type ParsedMessage,
   parseMessage,
   parseNotation,
@@ -130,23 +128,6 @@ export class Proposals {
           ? `${source.split(":")[0]}: []\n${own}`
           : source.replace(":", ": []");
       },
-    );
-  }
-
-  /** Proposes one line per statement, with `;` and `#` escaped for Mermaid. */
-  addEscapes({ line, text }: NumberedLine, remarks: DesignNote[]): void {
-    const [, indent = "", code = "", hidden = ""] = /^(\s*)(.*?)(%%.*)?$/s.exec(text) ?? [];
-    const statements = code
-      .split(STATEMENT_END)
-      .map((it) => it.trim())
-      .filter(Boolean);
-    const escaped = statements.map(escapeForMermaid);
-    const isText = /-[>)]|^(?:note|loop|opt|alt|else) /i.test(code);
-    if (!isText || (escaped.length === 1 && escaped[0] === statements[0])) return;
-    // A single statement gets only a remark, because kata can parse it even though Mermaid cannot.
-    if (statements.length === 1) return void remarks.push({ line, rule: "step-needs-escapes" });
-    this.add(line, { rule: "confirm-escapes" }, [["yes", ""]], () =>
-      `${escaped.map((it) => indent + it).join("\n")} ${hidden}`.trimEnd(),
     );
   }
 }

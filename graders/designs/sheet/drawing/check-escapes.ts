@@ -1,0 +1,29 @@
+import type { DesignNote } from "../../design/design.ts";
+import type { NumberedLine } from "../../text/numbered-line.ts";
+import type { Proposals } from "./propose/proposals.ts";
+import { STATEMENT_END } from "./read-sequence.ts";
+import { escapeForMermaid } from "./step-label.ts";
+
+/**
+ * Finds the `;` and `#` at which Mermaid stops reading a line. For a line with several statements, it proposes one line
+ * each. kata can read the other lines, so they get only a remark, once per sheet.
+ */
+export function checkEscapes(lines: readonly NumberedLine[], proposals: Proposals): DesignNote[] {
+  const remarks: DesignNote[] = [];
+  for (const { line, text } of lines) {
+    const [, indent = "", code = "", hidden = ""] = /^(\s*)(.*?)(%%.*)?$/s.exec(text) ?? [];
+    const statements = code
+      .split(STATEMENT_END)
+      .map((it) => it.trim())
+      .filter(Boolean);
+    const escaped = statements.map(escapeForMermaid);
+    const isText = /-[>)]|^(?:note|loop|opt|alt|else) /i.test(code);
+    if (!isText || (escaped.length === 1 && escaped[0] === statements[0])) continue;
+    if (statements.length === 1) remarks.push({ line, rule: "step-needs-escapes" });
+    else
+      proposals.add(line, { rule: "confirm-escapes" }, [["yes", ""]], () =>
+        `${escaped.map((it) => indent + it).join("\n")} ${hidden}`.trimEnd(),
+      );
+  }
+  return remarks.slice(0, 1);
+}
