@@ -1,5 +1,6 @@
 import type { Attributes } from "../task/attributes.ts";
 import type { BoxKind, Capacity } from "../task/capacities.ts";
+import type { ColumnValue } from "../task/column-values.ts";
 import type { Diagnostic } from "../text/diagnostic.ts";
 import type { BoundModel } from "./bound-model.ts";
 import type { OpenQuestion } from "./open-question.ts";
@@ -75,6 +76,8 @@ export interface Hop {
   readonly ownName?: string;
   /** The column or field that the step names as its idempotency key. */
   readonly keyName?: string;
+  /** The equalities of a write's `where` that do more than pick its row. Empty if it is unconditional, and absent if that is open. */
+  readonly condition?: readonly ColumnValue[];
   readonly isDelete?: boolean;
   /** Whether it is a `call` that names no provider. */
   readonly isBareCall?: true;

@@ -1,0 +1,57 @@
+import { type ColumnValue, readColumnValues, UNKNOWN_VALUE } from "../task/column-values.ts";
+import { isSameName } from "../text/names.ts";
+import { chainOf, type Hop, type Path } from "./design.ts";
+
+/* Reads and compares the values that steps state in `set` and `where`. */
+
+export function valuesSetBy({ attributes }: Hop): ColumnValue[] {
+  return readColumnValues(attributes["set"]);
+}
+
+/** All equalities of a step, including those that only pick the row. */
+export function valuesTestedBy({ attributes }: Hop): ColumnValue[] {
+  return readColumnValues(attributes["where"]);
+}
+
+export function isConstant({ value }: ColumnValue): boolean {
+  return value !== UNKNOWN_VALUE;
+}
+
+/** The entry for a column, under any spelling of its name. */
+export function entryFor(values: readonly ColumnValue[], column: string): ColumnValue | undefined {
+  return values.find((it) => isSameName(it.column, column));
+}
+
+/** One spelling for a constant. Many databases store `true` and `false` as 1 and 0. */
+export function spellingOf({ value }: ColumnValue): string {
+  const spelling = value.toLowerCase().replaceAll("-", "_");
+  if (spelling === "1") return "true";
+  return spelling === "0" ? "false" : spelling;
+}
+
+/** Whether two entries give one column the same constant. */
+export function isSameValue(a: ColumnValue, b: ColumnValue): boolean {
+  return isConstant(a) && isSameName(a.column, b.column) && spellingOf(a) === spellingOf(b);
+}
+
+/** Whether some values give the column of `entry` another constant. */
+export function contradicts(values: readonly ColumnValue[], entry: ColumnValue): boolean {
+  const other = entryFor(values, entry.column);
+  if (other === undefined || !isConstant(other) || !isConstant(entry)) return false;
+  return !isSameValue(other, entry);
+}
+
+/** Whether two steps use one table of one store. */
+export function isSameTable(a: Hop, b: Hop): boolean {
+  return a.to === b.to && a.name === b.name && a.name !== "";
+}
+
+/** Whether a server makes a read on its own initiative, to find rows to work on. No call or message starts it. */
+export function isPoll(hop: Hop, { request }: Pick<Path, "request">): boolean {
+  if (hop.verb !== "read") return false;
+  if (hop.outboxOf !== undefined) return true;
+  const chain = chainOf(hop);
+  if (chain.some((it) => it.everySeconds !== undefined && it.from.kind !== "client")) return true;
+  const isCalled = chain.some((it) => it.verb === "deliver" || it.from.capacity.role === "outside");
+  return !isCalled && (request === undefined || hop.parent === undefined);
+}

@@ -1,0 +1,39 @@
+import {
+  ancestorsOf,
+  type Hop,
+  isDurableWrite,
+  type Path,
+  stepsBefore,
+} from "../../design/design.ts";
+import { isConstant, isSameTable, valuesSetBy } from "../../design/own-values.ts";
+import { commitTogether } from "../../design/retry-keys.ts";
+import { hasOneOwner } from "../../design/routes.ts";
+
+const WEAK_GUARDS = ["none", "check", "transaction"];
+
+/** The weak guard of an update whose `where` only picks the row. Undefined if anything else may keep a rival out. */
+export function guardWithoutCondition(write: Hop, path: Path): "check" | "none" | undefined {
+  const { mode = "update" } = write.attributes;
+  if (write.condition?.length !== 0 || mode !== "update" || !isDurableWrite(write))
+    return undefined;
+  if (mayHaveOneWriter(write) || mayRelyOnOtherStep(write, path)) return undefined;
+  const earlier = stepsBefore(write, path.hops);
+  if (earlier.some((it) => it.verb === "read" && isSameTable(it, write))) return "check";
+  // Without a constant, the write may be an atomic increment.
+  return valuesSetBy(write).some(isConstant) ? "none" : undefined;
+}
+
+function mayHaveOneWriter(write: Hop): boolean {
+  const isRouted = ({ attributes, to }: Hop): boolean =>
+    (attributes.route ?? "any") !== "any" || to.shardKey !== "";
+  return hasOneOwner(write.from) || ancestorsOf(write).some(isRouted);
+}
+
+/** Whether another step has a guard, or writes a row in the same transaction whose unique key may refuse a rival. */
+function mayRelyOnOtherStep(write: Hop, { hops }: Path): boolean {
+  if (hops.some(({ attributes }) => !WEAK_GUARDS.includes(attributes.guard ?? "none"))) return true;
+  const writes = hops.filter(({ verb }) => verb === "write");
+  const mayRefuse = ({ name, condition }: Hop): boolean =>
+    name !== "outbox" && condition?.length !== 0;
+  return writes.some((it) => mayRefuse(it) && commitTogether(it, write, writes));
+}

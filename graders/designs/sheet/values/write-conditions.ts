@@ -1,0 +1,77 @@
+import type { BoundModel } from "../../design/bound-model.ts";
+import type { Hop } from "../../design/design.ts";
+import { isSameKey } from "../../design/is-same-key.ts";
+import {
+  entryFor,
+  isSameTable,
+  spellingOf,
+  valuesSetBy,
+  valuesTestedBy,
+} from "../../design/own-values.ts";
+import type { ColumnValue } from "../../task/column-values.ts";
+import type { DesignTask } from "../../task/design-parts.ts";
+import { isSameName, lastWord } from "../../text/names.ts";
+import { isId, isTenant } from "../tables/column-kinds.ts";
+import { columnNamed } from "../tables/match-columns.ts";
+
+const VERSION_WORDS = ["version", "ver", "rev", "revision", "etag", "rowversion", "xmin", "cas"];
+
+export function isVersion({ column }: ColumnValue): boolean {
+  return VERSION_WORDS.includes(lastWord(column)) || isSameName(column, "etag");
+}
+
+/** What tells a key from a condition: the tables, the problem's data, and the design's other steps. */
+export interface Schema {
+  readonly task: DesignTask;
+  readonly model: BoundModel;
+  readonly hops: readonly Hop[];
+}
+
+/** The equalities of a write that do more than pick its row. Undefined if the design does not tell. */
+export function conditionOf(write: Hop, schema: Schema): ColumnValue[] | undefined {
+  const tested = valuesTestedBy(write);
+  const uses = tested.map((entry) => useOf(entry, write, schema));
+  const condition = tested.filter((_, at) => uses[at] === "condition");
+  if (condition.length > 0) return condition;
+  const changed = valuesSetBy(write);
+  if (tested.length === 0 || changed.length === 0 || "if" in write.attributes) return undefined;
+  // The store refuses a second row with the same value in a unique column.
+  const setsKey = changed.some(({ column }) => isKeyColumn(column, write, schema) === true);
+  return setsKey || uses.includes("unclear") ? undefined : [];
+}
+
+function useOf(entry: ColumnValue, write: Hop, schema: Schema): "key" | "condition" | "unclear" {
+  const { column } = entry;
+  // No row is found by a null, so `driver_id = null` means "if nobody has it".
+  if (spellingOf(entry) === "null") return "condition";
+  const isKey = isKeyColumn(column, write, schema);
+  if (isKey === true || isTenant({ name: column })) return "key";
+  if (isSameKey(column, write.ownName ?? write.name)) return "key";
+  if (!isId({ name: column })) return "condition";
+  // An ID that updates change names the row's holder.
+  const isHolder = schema.hops.some(
+    (it) =>
+      isSameTable(it, write) &&
+      (it.attributes.mode === "update" || valuesTestedBy(it).length > 0) &&
+      entryFor(valuesSetBy(it), column) !== undefined,
+  );
+  if (isHolder) return "condition";
+  return isKey === false ? "unclear" : "key";
+}
+
+/** Whether a column is part of a unique key or the partition key. Undefined if no table has the column. */
+function isKeyColumn(column: string, write: Hop, { task, model }: Schema): boolean | undefined {
+  if (write.to.shardKey.split(/\W+/).some((key) => isSameKey(key, column))) return true;
+  const entity = task.data[write.name]?.entity ?? write.name;
+  const table =
+    model.tables.find(({ name }) => isSameName(name, write.ownName ?? write.name)) ??
+    model.placements.get(entity)?.[0]?.table;
+  const written = table && columnNamed(table, column);
+  if (written !== undefined) return written.isPrimary || written.isUnique;
+  const listed = model.entities
+    .find(({ id }) => id === entity)
+    ?.columns.find(({ name, synonyms }) =>
+      [name, ...synonyms].some((it) => isSameName(it, column)),
+    );
+  return listed && (listed.key === "pk" || listed.key === "unique");
+}
