@@ -216,9 +216,11 @@ export {
   readWorksheetText,
 } from "./review/read-worksheet-file.ts";
 export { isPartial, optionalRequests, blueprintFor } from "./review/verdict/blueprint-for.ts";
-export { calculateInBudget, calculateSheet } from "./review/verdict/calculate-sheet.ts";
+export { calculateInBudget } from "./review/verdict/assume-reading.ts";
+export { calculateSheet } from "./review/verdict/calculate-sheet.ts";
 export type { BoxVerdict, DesignVerdict, PathVerdict } from "./review/verdict/design-verdict.ts";
-export { CREDIT_WITHOUT_GATES, judgeDesign } from "./review/verdict/judge-design.ts";
+export { judgeDesign } from "./review/verdict/judge-design.ts";
+export { CREDIT_WITHOUT_GATES } from "./review/verdict/judge-reading.ts";
 export { scenarioBehind } from "./review/verdict/tested-scenarios.ts";
 export { subjectFor } from "./review/verdict/subject-for.ts";
 export type { Subject } from "./review/verdict/subject.ts";

@@ -43,6 +43,7 @@ export type SectionId =
   | "claims"
   | "remarks"
   | "advice"
+  | "uncountedWords"
   | "notChecked"
   | "toDo"
   | "later"

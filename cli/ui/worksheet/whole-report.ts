@@ -27,6 +27,7 @@ import {
   verdictText,
 } from "./report-summary.ts";
 import { lossSection, toDoSection } from "./review-lines.ts";
+import { uncountedWordsSection } from "./uncounted-words-section.ts";
 
 const MAX_REPLAYS = 3;
 /** How kata has read a worksheet. A brief report on a pass keeps only the lines in these that warn. */
@@ -76,11 +77,13 @@ export function wholeReport(report: WorksheetReport, extras: ReportExtras): Whol
         summary: [notChecked, challengeSection(report), toDoSection(review.toDo, "terminal")],
       }
     : withNextStep(report, review.toDo, sections, notChecked, isBrief);
+  const uncounted = uncountedWordsSection(report, "terminal");
+  const losses = lossSection(review.losses, report, "terminal");
   const showsAdvice = advice !== null && (isScored || !isBrief);
   return {
     scores: isScored ? scoreRows(report) : [],
     details: [...details, ...(showsAdvice ? [adviceSection(advice, "terminal")] : [])],
-    summary: [...summary, lossSection(review.losses, report, "terminal")].filter(
+    summary: [...(isScored ? [...summary, uncounted] : [uncounted, ...summary]), losses].filter(
       ({ lines }) => lines.length > 0,
     ),
     verdict: isScored

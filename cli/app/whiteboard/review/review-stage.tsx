@@ -15,6 +15,7 @@ import { PosedChallenge } from "./posed-challenge.tsx";
 import { ResultActions, ResultCount } from "./result-column.tsx";
 import { ResultTray } from "./result-tray.tsx";
 import { RoundQuestions } from "./round-questions.tsx";
+import { UncountedWords } from "./uncounted-words.tsx";
 
 /** What the user has opened. Without an entry, that is the result. */
 interface View {
@@ -114,6 +115,7 @@ function Challenges(): ReactElement {
           </Button>
         </ResultActions>
       )}
+      <UncountedWords />
     </>
   );
   const footer = basics.map((it) => (

@@ -2,7 +2,7 @@ import { KataError } from "../../../model/kata-error.ts";
 import type { Calculation } from "../../calculate/calculation.ts";
 import { FORMAT_3 } from "../../review/format-3.ts";
 import { blueprintFor } from "../../review/verdict/blueprint-for.ts";
-import { calculateInBudget } from "../../review/verdict/calculate-sheet.ts";
+import { calculateInBudget } from "../../review/verdict/assume-reading.ts";
 import { calculateOurs } from "../../review/verdict/our-design.ts";
 import { subjectFor } from "../../review/verdict/subject-for.ts";
 import type { Subject } from "../../review/verdict/subject.ts";

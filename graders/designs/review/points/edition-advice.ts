@@ -1,4 +1,5 @@
-import type { Finding } from "../../rules/check.ts";
+import { addedFindings } from "../verdict/compare-verdicts.ts";
+import type { AdvisedFinding } from "../verdict/design-verdict.ts";
 import type { WorksheetReport } from "./worksheet-report.ts";
 
 /** How the newest edition would grade a worksheet of an older edition. Advice only: it changes no points. */
@@ -10,24 +11,12 @@ export interface EditionAdvice {
   readonly findings: readonly AdvisedFinding[];
 }
 
-export type AdvisedFinding = Finding & { readonly check: string; readonly label: string };
-
 /** Compares two reports on the same sheet. */
 export function compareEditions(own: WorksheetReport, newest: WorksheetReport): EditionAdvice {
-  // Ignore parameters, so that a known finding does not count as new when only its numbers change.
-  const keyOf = ({ check, rule, line, box, isGate, asks }: AdvisedFinding): string =>
-    [check, rule, line, box, isGate, asks?.attribute].join();
-  const known = new Set(findingsIn(own).map(keyOf));
   return {
     edition: newest.edition,
     points: newest.total.points,
     reached: newest.reached,
-    findings: findingsIn(newest).filter((finding) => !known.has(keyOf(finding))),
+    findings: own.design && newest.design ? addedFindings(newest.design, own.design) : [],
   };
-}
-
-function findingsIn({ design }: WorksheetReport): AdvisedFinding[] {
-  return (design?.checks ?? []).flatMap(({ id, label, faults }) =>
-    faults.map((finding) => ({ ...finding, check: id, label })),
-  );
 }

@@ -8,6 +8,11 @@ export const EDITIONS = {
     what: `This worksheet follows edition ${p.written} of the rules, and is graded by edition ${p.graded}.`,
     why: "This version of kata has no later edition for it.",
   }),
+  "words-not-counted": (p: { words: string; edition: number; hasFindings: boolean }): Message => ({
+    what: `Edition ${p.edition} of the rules does not count “${p.words}”, because earlier versions of kata ignored these words. ${
+      p.hasFindings ? "If they counted, kata would report:" : "They would cost points."
+    }`,
+  }),
   "newer-edition": (p: { edition: number; points: number; reached: boolean }): Message => ({
     what: p.reached
       ? `By edition ${p.edition} of the rules, this worksheet would pass with ${p.points} points.`

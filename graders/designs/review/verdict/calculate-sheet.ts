@@ -1,34 +1,16 @@
-import type { Blueprint } from "../../calculate/blueprint.ts";
-import { withinBudget } from "../../calculate/budget.ts";
-import { calculate, type Calculation } from "../../calculate/calculation.ts";
+import type { Calculation } from "../../calculate/calculation.ts";
 import type { Worksheet } from "../../sheet/document/parse-worksheet.ts";
-import { type AssumedDesign, assumeDetails } from "./assume-details.ts";
-import { assumePartitionKeys } from "./assume-partition-keys.ts";
-import { blueprintFor } from "./blueprint-for.ts";
-import { calculateOurs } from "./our-design.ts";
-import { RuleRun } from "./rule-run.ts";
+import type { AssumedDesign } from "./assume-details.ts";
+import { assumeReading } from "./assume-reading.ts";
+import { chooseReading } from "./choose-reading.ts";
 import type { Subject } from "./subject.ts";
-
-const known = new WeakMap<Worksheet, WeakMap<Subject, AssumedDesign>>();
 
 /** The loads, sizes and costs of a sheet's design, with kata's assumptions. The grade and the board share one calculation. */
 export function calculateSheet(subject: Subject, sheet: Worksheet): Calculation {
   return assumedDesign(subject, sheet).run.calculation;
 }
 
-/** A sheet's design, with the details that kata assumes where a step is silent. */
+/** A sheet's design as its edition reads it, with the details that kata assumes where a step is silent. */
 export function assumedDesign(subject: Subject, sheet: Worksheet): AssumedDesign {
-  const runOn = (blueprint: Blueprint): RuleRun =>
-    new RuleRun(subject, sheet, calculateInBudget(subject, blueprint));
-  const bySubject = known.get(sheet) ?? new WeakMap<Subject, AssumedDesign>();
-  const assumed =
-    bySubject.get(subject) ??
-    assumePartitionKeys(sheet, (it) => assumeDetails(blueprintFor(subject, it), runOn));
-  known.set(sheet, bySubject.set(subject, assumed));
-  return assumed;
-}
-
-/** Calculates a design as it is, without running any rule. */
-export function calculateInBudget(subject: Subject, blueprint: Blueprint): Calculation {
-  return withinBudget(calculate(blueprint), () => calculateOurs(subject));
+  return assumeReading(subject, chooseReading(subject, sheet, true).sheet);
 }

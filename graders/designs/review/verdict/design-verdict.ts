@@ -1,7 +1,7 @@
 import type { Assumption } from "../../design/assumption.ts";
 import type { DesignNote } from "../../design/design.ts";
 import type { OpenQuestion } from "../../design/open-question.ts";
-import type { Check } from "../../rules/check.ts";
+import type { Check, Finding } from "../../rules/check.ts";
 import type { BoxKind } from "../../task/capacities.ts";
 import type { ChallengeVerdict } from "../challenges/challenge-verdict.ts";
 import type { UnderstoodStep } from "./describe-steps.ts";
@@ -37,6 +37,17 @@ export interface PathVerdict {
   readonly waitsFor?: readonly { readonly box: string; readonly ms: number }[];
 }
 
+/** A finding that does not count, with the ID and the label of its check. */
+export type AdvisedFinding = Finding & { readonly check: string; readonly label: string };
+
+/** Words that kata 0.7.0 dropped, and that the sheet's edition leaves out because they would lower its grade. */
+export interface UncountedWords {
+  readonly line: number;
+  readonly words: string;
+  /** What the words would add. Empty if they would only cost points. */
+  readonly findings: readonly AdvisedFinding[];
+}
+
 /** The result of judging a design: its checks, open questions, loads and costs. */
 export interface DesignVerdict {
   readonly problems: readonly DesignNote[];
@@ -61,6 +72,8 @@ export interface DesignVerdict {
   readonly sizedByKata: readonly string[];
   /** What kata did not or could not verify. */
   readonly notChecked: readonly Diagnostic[];
+  /** Advice that changes no grade. Absent if all words count. */
+  readonly uncountedWords?: readonly UncountedWords[];
   /** What an interviewer would ask about this design next. No answer changes the grade. */
   readonly followUps?: readonly FollowUp[];
   /** The first box to overload as traffic grows, and at what multiple of the peak. */

@@ -26,7 +26,7 @@ export interface SheetFormat {
   readonly dialect: Dialect;
 
   /** Parses the design. Never throws: unreadable lines go into the design's `problems`. */
-  read(assignment: Assignment, sheet: Worksheet): Design;
+  read(assignment: Assignment, sheet: Worksheet, asReleased?: ReadonlySet<number>): Design;
   /** The class that binds a design to its task. */
   readonly Blueprint: typeof Blueprint;
   remarksOn(blueprint: Blueprint, route: Route, hop: Hop, traffic: HopTraffic): StepRemarks;

@@ -16,6 +16,8 @@ export interface DesignParts {
   readonly outside?: readonly NumberedLine[];
   /** Line numbers of rows, steps and ticks that are too long to read. If there are any, the design is not graded. */
   readonly overlong?: readonly number[];
+  /** The lines to read as kata 0.7.0 did. Only a verdict sets this. */
+  readonly asReleased?: ReadonlySet<number>;
 }
 
 export const NO_DESIGN: DesignParts = { boxes: [], requests: [], jobs: [], questions: [] };

@@ -1,0 +1,33 @@
+import { type Face, textOf, type WorksheetReport } from "../../../graders/designs/index.ts";
+import { faultLine } from "./fault-line.ts";
+import type { ReportLine } from "./report-line.ts";
+import type { ReportSection } from "./report-sections.ts";
+
+/** The words that a worksheet's edition does not count, each followed by what it would cause. */
+export function uncountedWordsSection(
+  { design, edition }: WorksheetReport,
+  face: Face,
+): ReportSection {
+  const lines: ReportLine[] = [];
+  for (const { line, words, findings } of design?.uncountedWords ?? []) {
+    const params = { words, edition, hasFindings: findings.length > 0 };
+    lines.push({
+      mark: "warning",
+      line,
+      text: textOf({ rule: "words-not-counted", params }, face),
+    });
+    for (const finding of findings) {
+      const challenge = design?.challenges.find(({ id }) => id === finding.challenge);
+      lines.push({
+        ...faultLine(finding, face),
+        mark: "none",
+        title: challenge?.title ?? finding.label,
+      });
+    }
+  }
+  return {
+    id: "uncountedWords",
+    title: "Advice on words that do not count (no points lost)",
+    lines,
+  };
+}

@@ -1,0 +1,159 @@
+import type { Blueprint } from "../../calculate/blueprint.ts";
+import { latenciesOf } from "../../calculate/latencies.ts";
+import { sum } from "../../quantity/score.ts";
+import { beliefsAbout } from "../../rules/apply-rules.ts";
+import { type Check, creditOf, type Finding } from "../../rules/check.ts";
+import { checkUndrawn } from "../../rules/steps/working-requests.rule.ts";
+import type { Worksheet } from "../../sheet/document/parse-worksheet.ts";
+import { NO_DESIGN } from "../../sheet/document/read-design-parts.ts";
+import { isInForce } from "../../task/editions/editions.ts";
+import { CHALLENGES_DECIDE } from "../../task/editions/task-in-edition.ts";
+import { diagnosticOf } from "../../text/diagnostic.ts";
+import { readChallengeNotes } from "../../sheet/challenge-notes.ts";
+import { listAssumptions, withAttacks } from "./list-assumptions.ts";
+import { type Overruled, withChallenges, withOutcomes } from "../challenges/challenge-checks.ts";
+import { judgeChallenges } from "../challenges/judge-challenges.ts";
+import { isPartial } from "./blueprint-for.ts";
+import { assumeReading } from "./assume-reading.ts";
+import type { DesignVerdict } from "./design-verdict.ts";
+import { doubtGuesses } from "./doubt-guesses.ts";
+import { followUpsOn } from "./follow-ups.ts";
+import { ruleQuestions } from "./rule-questions.ts";
+import type { Subject } from "./subject.ts";
+import { figuresOf, identityOf, pathsOf } from "./verdict-figures.ts";
+import { notCheckedIn } from "./not-checked.ts";
+import { boxesSizedByKata } from "../../calculate/boxes-to-size.ts";
+import { doubtProviders } from "./doubt-providers.ts";
+import { withOwnParams } from "./in-own-words.ts";
+
+/** What is left of a design's points if it misses a gate. With all other points, that is still no pass. */
+export const CREDIT_WITHOUT_GATES = 0.3;
+
+export interface JudgeOptions {
+  readonly overruled?: Overruled;
+  /** Leaves the task's incidents unplayed, and lists them as not checked. For a verdict after every edit. */
+  readonly skipsIncidents?: boolean | undefined;
+  /** Lets a failure stand even if it rests on a guess at what a name holds. */
+  readonly trustsGuesses?: boolean;
+}
+
+/** Judges a sheet in the reading that its `design` states. Pure. */
+export function judgeReading(
+  subject: Subject,
+  sheet: Worksheet,
+  { overruled = new Map(), skipsIncidents = false, trustsGuesses = false }: JudgeOptions = {},
+): DesignVerdict {
+  const { format } = subject;
+  const assumed = assumeReading(subject, sheet);
+  const { run } = assumed;
+  const { calculation } = run;
+  const { blueprint } = calculation;
+  const parts = sheet.design ?? NO_DESIGN;
+  const { problems, remarks, proposals } = blueprint.design;
+  const ruled = (checks: readonly Check[]): Check[] =>
+    checks.map((check) => {
+      const adapted = { ...check, faults: check.faults.map((it) => format.adaptFinding(it)) };
+      return withChallenges(
+        calculation,
+        withRuling(withAttacks(assumed, adapted), overruled),
+        overruled,
+      );
+    });
+  const paths = ruled(run.paths);
+  const isComputed = run.isComputed(paths);
+  const latencies = latenciesOf(calculation);
+  const found = ruled([
+    ...checkExact(blueprint),
+    ...(isPartial(sheet) ? checkUndrawn(blueprint) : []),
+    ...(isComputed ? run.ofWhole(skipsIncidents) : run.ofPart()),
+  ]);
+  const withNamesDoubted = trustsGuesses
+    ? found
+    : doubtGuesses(blueprint, sheet, { isComputed, checks: found }, (other) =>
+        judgeReading(subject, other, { overruled, skipsIncidents, trustsGuesses: true }),
+      );
+  const settled = trustsGuesses
+    ? found
+    : withOwnParams(blueprint, doubtProviders(blueprint, parts, withNamesDoubted));
+  const beliefs = isComputed ? beliefsAbout(blueprint) : [];
+  const written = readChallengeNotes(parts, blueprint.task);
+  const assumptions = listAssumptions(assumed, settled);
+  const evidence = { calculation, isComputed, checks: settled, beliefs, assumptions, overruled };
+  const challenges = judgeChallenges(evidence, written.notes);
+  const checks = withOutcomes(blueprint, settled, challenges);
+  const traced = blueprint.routes.filter(
+    ({ task, hops }) => task !== undefined && hops.length > 0,
+  ).length;
+  const followUps = isComputed ? followUpsOn(blueprint) : [];
+  const { boxes, ...totals } = figuresOf(calculation);
+  const sizedByKata = boxesSizedByKata(calculation).map(({ name }) => name);
+  // Scripts for the older editions expect a choice in every question.
+  const listsAll = isInForce(CHALLENGES_DECIDE, blueprint.edition);
+  const asked = ruleQuestions(checks, parts).filter(({ kind }) => listsAll || kind !== "open");
+  return {
+    problems,
+    remarks: [...remarks, ...written.remarks],
+    isComputed,
+    hasLoad: traced > 0,
+    requests: {
+      traced,
+      asked: Object.keys(blueprint.task.requests).length - blueprint.sketched.length,
+      sketched: blueprint.sketched,
+    },
+    challenges: withOwnParams(blueprint, challenges),
+    checks,
+    questions: [...proposals, ...asked],
+    assumptions,
+    missedGates: problems.length > 0 ? ["reading"] : missedGatesOf(checks),
+    paths: pathsOf(format, blueprint, latencies),
+    boxes: traced > 0 ? boxes : blueprint.design.boxes.map(identityOf),
+    sizedByKata,
+    notChecked: withOwnParams(
+      blueprint,
+      notCheckedIn(blueprint, { isComputed, checks, beliefs, sizedByKata }),
+    ),
+    ...(followUps.length > 0 && { followUps }),
+    ...(isComputed && totals),
+    credit: isComputed
+      ? wholeCreditOf(checks.filter(({ part }) => part === undefined))
+      : partialCreditOf(paths),
+  };
+}
+
+function wholeCreditOf(checks: readonly Check[]): number {
+  const earned =
+    sum(checks.map((check) => check.weight * creditOf(check))) /
+    sum(checks.map(({ weight }) => weight));
+  return missedGatesOf(checks).length === 0 ? earned : (CREDIT_WITHOUT_GATES * (1 + earned)) / 2;
+}
+
+function partialCreditOf(paths: readonly Check[]): number {
+  const working = paths.filter(({ faults }) => faults.length === 0).length;
+  return (CREDIT_WITHOUT_GATES * working) / (2 * Math.max(1, paths.length));
+}
+
+function checkExact({ design }: Blueprint): Check[] {
+  const faults = design.proposals.map((proposal) => ({
+    ...diagnosticOf(proposal),
+    isGate: true,
+    isQuestion: true,
+    line: proposal.lines[0],
+  }));
+  return faults.length === 0 ? [] : [{ id: "exact", label: "Lines to confirm", weight: 0, faults }];
+}
+
+function withRuling(check: Check, overruled: Overruled): Check {
+  const ruling = overruled.get(check.id);
+  if (ruling === undefined) return check;
+  const rejection: Finding = {
+    rule: "rejected-by-ruling",
+    isGate: check.weight === 0,
+    line: undefined,
+  };
+  if (ruling === "accept") return { ...check, faults: [] };
+  return { ...check, lostWeight: check.weight, faults: [...check.faults, rejection] };
+}
+
+function missedGatesOf(checks: readonly Check[]): string[] {
+  return checks.filter(({ faults }) => faults.some(({ isGate }) => isGate)).map(({ id }) => id);
+}
