@@ -30,6 +30,8 @@ const MESSAGES = {
       isAcrossRegions: boolean;
       /** How many of the box's machines must all answer, if several. */
       answers?: number;
+      /** How long the caller waits for delayed steps, if the request would be in time without them. */
+      delayMs?: number;
     }): Message => ({
       what: `${capitalized(theRequest(p.request))} takes ${duration(p.ms)}, but its time limit is ${duration(p.limitMs)}.`,
       why: p.isAcrossRegions
@@ -39,6 +41,10 @@ const MESSAGES = {
         p.answers !== undefined
           ? "Ask fewer machines, give them less to do, or stop waiting for the slowest: hedge the call, or go on with partial results after a timeout."
           : "Do less while the caller waits: read from a cache, prepare the response ahead of time, or move work to a queue.",
+      ...(p.delayMs !== undefined && {
+        why: `The caller waits for a delay of ${duration(p.delayMs)}.`,
+        hint: "Shorten the delay, or draw the reply before the delayed step.",
+      }),
       lesson: "latency",
     }),
     headline: (p, step) => [
@@ -159,6 +165,7 @@ function slowRequest(
   const box = slowest.name;
   const isAcrossRegions = waitsAt(slowest).some(({ hop }) => regionTripsOf(blueprint, hop) > 0);
   const answers = Math.max(...waitsAt(slowest).map((it) => it.answers));
+  const delayMs = sum(waits.map((it) => it.delayMs));
   const params = {
     request,
     ms,
@@ -167,6 +174,7 @@ function slowRequest(
     waitMs: msAt(slowest),
     isAcrossRegions,
     ...(answers > 1 && { answers }),
+    ...(ms - delayMs <= limitMs && { delayMs }),
   };
   const finding = { rule: "request-too-slow", params, line } as const;
   const isGate = ms > blueprint.edition.thresholds.latency * limitMs;

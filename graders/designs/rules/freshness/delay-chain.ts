@@ -3,10 +3,10 @@ import { consumerOf, type Hop, isCacheRead, isLocal, rootOf } from "../../design
 import { sum } from "../../quantity/score.ts";
 import { secondsOf } from "../../task/attributes.ts";
 import { cachesBefore } from "./miss-only-work.rule.ts";
-import { serverTimersOf, ttlSecondsOf } from "./timer-delays.ts";
+import { delaySecondsOf, serverTimersOf, ttlSecondsOf } from "./timer-delays.ts";
 import { periodsToReader } from "./window-delay.ts";
 
-/** One wait of a change on its way to a reader: a timer's period, or the TTL of the copy that `read` gets. */
+/** One wait of a change on its way to a reader: a timer's period, a delay, or the TTL of the copy that `read` gets. */
 export interface Delay {
   readonly seconds: number;
   readonly read?: Hop;
@@ -72,6 +72,7 @@ function timersUntil(
     if (visited.includes(route) || (!isJob && !after.includes(route.request ?? ""))) continue;
     for (const update of route.hops.filter((hop) => isUpdateOf(hop, read))) {
       const timers = serverTimersOf(update).map((it) => ({ seconds: it.everySeconds ?? 0 }));
+      timers.push({ seconds: delaySecondsOf(blueprint, update) });
       const polls = isJob && consumerOf(update) === undefined;
       const inputs = route.hops
         .filter((it) => polls && it.verb === "read" && it.line <= update.line)

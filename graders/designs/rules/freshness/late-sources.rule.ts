@@ -1,11 +1,12 @@
 import type { Blueprint, Route } from "../../calculate/blueprint.ts";
+import type { Hop } from "../../design/design.ts";
 import { seconds } from "../../quantity/figures.ts";
 import type { Message } from "../../text/message.ts";
 import { type Finding, gate } from "../check.ts";
 import { unlessExempt } from "../conditions/conditions.ts";
 import { defineMessage, type Rule } from "../rule.ts";
 import { stalenessLimit } from "./staleness-limit.ts";
-import { timerSeconds } from "./timer-delays.ts";
+import { delaySecondsOf, timerSeconds } from "./timer-delays.ts";
 
 const MESSAGES = {
   "source-too-slow": defineMessage({
@@ -16,10 +17,17 @@ const MESSAGES = {
       data: string;
       everySeconds: number;
       limitSeconds: number;
+      /** The part of `everySeconds` that comes from `after`. */
+      afterSeconds?: number;
     }): Message => ({
       what: `A timer updates \`${p.data}\` in ${p.box} only every ${seconds(p.everySeconds)}, but the problem allows that data to be at most ${seconds(p.limitSeconds)} old.`,
       why: "Between two updates, readers get outdated data.",
       hint: "Run the timer more often, or write on every change.",
+      ...(p.afterSeconds !== undefined && {
+        what: `\`${p.data}\` in ${p.box} is updated up to ${seconds(p.everySeconds)} late, but the problem allows that data to be at most ${seconds(p.limitSeconds)} old.`,
+        why: `The update waits for a delay of ${seconds(p.afterSeconds)}.`,
+        hint: "Shorten the delay, or write right away.",
+      }),
     }),
     headline: (p) => [
       `Old data comes from ${p.box}`,
@@ -50,7 +58,8 @@ export function lateSources(blueprint: Blueprint, route: Route): Finding[] {
     const sources = writes.filter(
       (write) => write.name === name && reads.some((it) => it.name === name && it.to === write.to),
     );
-    const [quickest] = sources.toSorted((a, b) => timerSeconds(a) - timerSeconds(b));
+    const ageSeconds = (hop: Hop): number => timerSeconds(hop) + delaySecondsOf(blueprint, hop);
+    const [quickest] = sources.toSorted((a, b) => ageSeconds(a) - ageSeconds(b));
     const isRebuilt = reads.some(
       (it) => it.name === name && blueprint.fallbackOf(it) === "rebuild",
     );
@@ -61,8 +70,15 @@ export function lateSources(blueprint: Blueprint, route: Route): Finding[] {
       blueprint.sketched.some((id) => fresh.after.includes(id))
     )
       return [];
-    const [age, limit] = [timerSeconds(quickest), blueprint.value(fresh.within)];
-    const params = { box: quickest.to.name, data: name, everySeconds: age, limitSeconds: limit };
+    const [age, limit] = [ageSeconds(quickest), blueprint.value(fresh.within)];
+    const afterSeconds = delaySecondsOf(blueprint, quickest);
+    const params = {
+      box: quickest.to.name,
+      data: name,
+      everySeconds: age,
+      limitSeconds: limit,
+      ...(afterSeconds > 0 && { afterSeconds }),
+    };
     // Only data that the task's requests change can be late. External data may be current without this timer.
     const isLate =
       age > blueprint.edition.thresholds.delay * limit &&

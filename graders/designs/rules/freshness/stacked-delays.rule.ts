@@ -17,13 +17,13 @@ const MESSAGES = {
     skill: "caching",
     word: (p: {
       data: string;
-      /** A wait without a cache is a timer's period. */
+      /** A wait without a cache is a timer's period or a delay. */
       waits: readonly { seconds: number; cache?: string | undefined }[];
       limitSeconds: number;
     }): Message => ({
       what: `This request can get \`${p.data}\` from ${seconds(sum(p.waits.map((it) => it.seconds)))} ago, but the problem allows at most ${seconds(p.limitSeconds)}.`,
       why: `A change can just miss each refresh: ${p.waits.map((it) => `${seconds(it.seconds)} ${it.cache === undefined ? "for a timer" : `in ${it.cache}`}`).join(" + ")}.`,
-      hint: "Shorten a `ttl` or a `loop every`, until their sum meets the limit.",
+      hint: "Shorten a `ttl`, a delay or a `loop every`, until their sum meets the limit.",
       lesson: "staleCache",
     }),
     headline: (p) => [

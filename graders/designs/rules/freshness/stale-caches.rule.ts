@@ -14,7 +14,7 @@ import { isUnseen, isVouchedFor, NOT_SHOWN, whichStep } from "../which-step.ts";
 import { ENDLESS_ENTRY_MESSAGES, endlessEntry } from "./endless-entries.ts";
 import { isAtCopy, type LongLivedEntry, longLivedEntries } from "./long-lived-entry.ts";
 import { lateSources } from "./late-sources.rule.ts";
-import { timerSeconds } from "./timer-delays.ts";
+import { delaySecondsOf, timerSeconds } from "./timer-delays.ts";
 import { lasting, STALE_CLIENT_MESSAGES, staleClients } from "./stale-clients.ts";
 import { UNDRAWN_INVALIDATION_MESSAGES, undrawnInvalidations } from "./undrawn-invalidations.ts";
 import { boxSubject } from "../../text/box-subject.ts";
@@ -232,7 +232,10 @@ function changeWithoutPurge(
   const clears = (route: Route): boolean =>
     stepsAfterWork(blueprint, route, data).some(
       (hop) =>
-        isWrite(hop) && hop.to === read.to && timerSeconds(hop) <= limit && reachesEveryCopy(hop),
+        isWrite(hop) &&
+        hop.to === read.to &&
+        timerSeconds(hop) + delaySecondsOf(blueprint, hop) <= limit &&
+        reachesEveryCopy(hop),
     );
   if (blueprint.routes.some((route) => route.task === undefined && clears(route))) return undefined;
   const routes = after.flatMap((id) => blueprint.route(id) ?? []);

@@ -1,5 +1,5 @@
 import type { Blueprint, Route } from "../../calculate/blueprint.ts";
-import { chainOf, consumerOf, type Hop } from "../../design/design.ts";
+import { stepOf } from "../../design/design.ts";
 import { seconds } from "../../quantity/figures.ts";
 import { sum } from "../../quantity/score.ts";
 import { hasFact } from "../../task/products.ts";
@@ -18,7 +18,9 @@ import {
   resumingJobs,
   unreadDeadline,
 } from "./resuming-jobs.ts";
-import { significantPeriods, timerSeconds, ttlSecondsOf } from "./timer-delays.ts";
+import { hasDurableTimer, isToOwnQueue, type LostTimer, stallTimers } from "./stall-timers.ts";
+import { survivesCrash } from "./survives-crash.ts";
+import { delaySecondsOf, significantPeriods, timerSeconds, ttlSecondsOf } from "./timer-delays.ts";
 import { boxSubject } from "../../text/box-subject.ts";
 
 /** `when` and `must` are clauses from the task's definition. */
@@ -30,20 +32,35 @@ const MESSAGES = {
   "work-never-resumed": defineMessage({
     skill: "retries",
     isOmission: true,
-    word: (p: Duty): Message => ({
-      what: `If ${p.when}, and ${p.box} has crashed meanwhile, nothing will ${p.must}.`,
-      why: "A timer in a server's memory dies with that server.",
+    word: (p: (Duty & { afterSeconds?: number }) | LostTimer): Message => ({
+      what:
+        "ends" in p
+          ? `If ${p.box} crashes, nothing ${p.ends}.`
+          : `If ${p.when}, and ${p.box} has crashed meanwhile, nothing will ${p.must}.`,
+      why:
+        p.afterSeconds === undefined
+          ? "A timer in a server's memory dies with that server."
+          : `The delay of ${seconds(p.afterSeconds)} is a timer in a server's memory, and dies with that server.`,
       hint: "Store a deadline, and let a job in `loop every 5s` take up what is overdue. A delayed message or a workflow engine works too.",
     }),
-    headline: (p) => ["Stalled work stays stalled", `Nothing will ${p.must}.`],
-    examples: [OFFER],
+    headline: (p) => [
+      "Stalled work stays stalled",
+      "ends" in p ? `After a crash, nothing ${p.ends}.` : `Nothing will ${p.must}.`,
+    ],
+    examples: [OFFER, { ends: "frees the seats", box: "API", afterSeconds: 600 }],
   }),
   "job-too-seldom": defineMessage({
     skill: "retries",
-    word: (p: Duty & { everySeconds: number; limitSeconds: number }): Message => ({
+    word: (
+      p: Duty & { everySeconds: number; limitSeconds: number; afterSeconds?: number },
+    ): Message => ({
       what: `If ${p.when}, ${boxSubject(p.box, "the")} takes up to ${seconds(p.everySeconds)} to ${p.must}, but the problem allows ${seconds(p.limitSeconds)}.`,
       why: "Work that stalls just after one run of the job has to wait for the next.",
       hint: `Run the job in \`loop every ${p.limitSeconds}s\`, or more often. Jobs that work in turn add up, and so does a TTL that they wait for.`,
+      ...(p.afterSeconds !== undefined && {
+        why: `The work waits for a delay of ${seconds(p.afterSeconds)}.`,
+        hint: "Shorten the delay.",
+      }),
     }),
     headline: (p) => [
       "A job comes too late",
@@ -124,15 +141,26 @@ function judgeStall(
   const last = steps.at(-1);
   if (last === undefined || hasDurableTimer(blueprint, stall, own)) return "resumed";
   const duty = { when: stall.when, must: stall.must, box: last.from.name };
+  const timers = stallTimers(blueprint, stall, own);
+  const lost = timers[0] && { box: timers[0].hop.from.name, afterSeconds: timers[0].afterSeconds };
   const finding =
     jobs.length === 0
-      ? gate({ rule: "work-never-resumed", params: duty }, last)
+      ? gate({ rule: "work-never-resumed", params: { ...duty, ...lost } }, last)
       : jobFinding(blueprint, stall, request, jobs);
   if (finding === undefined) return "resumed";
+  const slow = timers.find(({ isDurable }) => isDurable);
+  if (slow !== undefined) {
+    const { hop, afterSeconds } = slow;
+    const times = {
+      everySeconds: timerSeconds(hop) + afterSeconds,
+      limitSeconds: blueprint.value(stall.within),
+      afterSeconds,
+    };
+    return gate({ rule: "job-too-seldom", params: { ...duty, box: hop.from.name, ...times } }, hop);
+  }
   // A consumer's message to its own queue may be a delayed one.
-  const isToItself = (hop: Hop): boolean =>
-    hop.verb === "send" && hop.to === consumerOf(hop)?.from && !own.some((it) => it.parent === hop);
-  if (own.some((hop) => hasFact(hop.to, "workflowEngine") || isToItself(hop))) return "unclear";
+  if (own.some((hop) => hasFact(hop.to, "workflowEngine") || isToOwnQueue(hop, own)))
+    return "unclear";
   // A consumer may wait for the answer before it acknowledges. A job then only tidies up, unless it does the work itself.
   if (
     !own.some(survivesCrash) ||
@@ -149,39 +177,6 @@ function judgeStall(
     hops.some(({ name }) => lasting.some((it) => it.name === name)),
   );
   return releases && finding.rule === "job-too-seldom" ? finding : "unclear";
-}
-
-/** Whether a request goes on by itself: by a poll, by a timeout in a consumer or workflow, or by a delayed message. */
-function hasDurableTimer(
-  blueprint: Blueprint,
-  { data, within }: Stall,
-  hops: readonly Hop[],
-): boolean {
-  const earlierConsumers = new Set<Hop | undefined>();
-  for (const hop of hops) {
-    if (hop.from.kind === "client" || timerSeconds(hop) > blueprint.value(within)) continue;
-    if ((hop.isAfterTimeout === true || hop.isRepeated === true) && survivesCrash(hop)) return true;
-    if (!data.includes(hop.name)) continue;
-    if (hop.verb === "read" && timerSeconds(hop) > 0) return true;
-    const followsClaim =
-      earlierConsumers.size > 0 &&
-      (hop.branch === "rare" || hop.isOptional === true || !earlierConsumers.has(consumerOf(hop)));
-    if (followsClaim && survivesCrash(hop)) return true;
-    if ("guard" in hop.attributes && !("key" in hop.attributes))
-      earlierConsumers.add(consumerOf(hop));
-  }
-  return false;
-}
-
-/** Whether a queue, a change stream or a workflow engine has another server take this step after a crash. */
-function survivesCrash(hop: Hop): boolean {
-  const way = chainOf(hop);
-  if (way.some(({ from }) => hasFact(from, "workflowEngine"))) return true;
-  return way.some(({ from, to, outboxOf, attributes }) =>
-    from.kind === "queue"
-      ? attributes.ack !== "before"
-      : outboxOf !== undefined && to.capacity.role !== "broker",
-  );
 }
 
 /** The first reason why these jobs together do not resume the work. */
@@ -206,11 +201,13 @@ function jobFinding(
   const [first] = chain.reduce((a, b) => (periodOf(b) > periodOf(a) ? b : a)).hops;
   if (first === undefined) return undefined;
   const duty = { when: stall.when, must: stall.must, box: first.from.name };
-  const everySeconds = sum(
-    significantPeriods([awaitedTtlSeconds(stall, request, finder), ...chain.map(periodOf)]),
-  );
+  const afterSeconds = sum(chain.map((job) => delayOf(blueprint, stall, job)));
+  const everySeconds =
+    afterSeconds +
+    sum(significantPeriods([awaitedTtlSeconds(stall, request, finder), ...chain.map(periodOf)]));
+  const times = { everySeconds, limitSeconds, ...(afterSeconds > 0 && { afterSeconds }) };
   if (everySeconds > limitSeconds)
-    return gate({ rule: "job-too-seldom", params: { ...duty, everySeconds, limitSeconds } }, first);
+    return gate({ rule: "job-too-seldom", params: { ...duty, ...times } }, first);
   const unread = unreadDeadline(blueprint, stall, finder);
   if (unread !== undefined) {
     const params = { ...duty, ...unread, data: ownNameOf(blueprint, unread.data) };
@@ -219,4 +216,10 @@ function jobFinding(
   if (finisher !== undefined) return undefined;
   const params = { ...duty, step: stall.repeats.at(-1) ?? "" };
   return gate({ rule: "job-stops-short", params }, main.hops.at(-1) ?? first);
+}
+
+/** The delay before a job first turns to the stalled work. */
+function delayOf(blueprint: Blueprint, { data, repeats }: Stall, { hops }: Route): number {
+  const first = hops.find((hop) => data.includes(hop.name) || repeats.includes(stepOf(hop)));
+  return first === undefined ? 0 : delaySecondsOf(blueprint, first);
 }

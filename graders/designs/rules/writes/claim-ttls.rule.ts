@@ -10,6 +10,7 @@ import { holds, matchesOf } from "../conditions/conditions.ts";
 import { hasOwnData } from "../conditions/unrecognized-steps.ts";
 import { timerSeconds, ttlSecondsOf } from "../freshness/timer-delays.ts";
 import { defineMessage, type Rule } from "../rule.ts";
+import { mistimedTimers } from "./claim-timers.ts";
 import { expiredData, lapsedLeases, RETRY_WINDOW_MINUTES } from "./early-expiries.ts";
 import { isEnded, isEndlessLock, takingsIn } from "./endless-claims.rule.ts";
 
@@ -18,6 +19,8 @@ interface Expiry {
   readonly data: string;
   readonly ttlSeconds: number;
   readonly limitSeconds: number;
+  /** Whether `ttlSeconds` is the delay of a step that ends the claim. */
+  readonly isTimer?: true;
 }
 
 const LOCK: Expiry = { box: "Redis", data: "locks", ttlSeconds: 30, limitSeconds: 1_200 };
@@ -31,6 +34,11 @@ const MESSAGES = {
       why: `Nothing renews it, so ${p.reason}.`,
       hint: `Once the lease is confirmed, store it without a TTL, as in \`write ${p.data} [guard=state]\`, and release it at the end.`,
       ...(p.needsLongerTtl && { why: asSentence(p.reason), hint: "Give the write a longer TTL." }),
+      ...(p.isTimer && {
+        what: `A timer releases \`${p.data}\` in ${p.box} after ${seconds(p.ttlSeconds)}, but that data is needed for about ${seconds(p.limitSeconds)}.`,
+        why: asSentence(p.reason),
+        hint: `Give the step \`after=${p.limitSeconds}s\`.`,
+      }),
       lesson: "races",
     }),
     headline: (p) => [
@@ -44,6 +52,10 @@ const MESSAGES = {
     word: (p: Expiry & { ends: string; isSwept?: true }): Message => ({
       what: `Only the ${p.isSwept ? "cleanup job" : "TTL"} of \`${p.data}\` in ${p.box} ${p.ends}. That takes ${seconds(p.ttlSeconds)}, but the problem allows ${seconds(p.limitSeconds)}.`,
       hint: `Give the write \`ttl=${p.limitSeconds}s\` or less.`,
+      ...(p.isTimer && {
+        what: `Only a timer ${p.ends}. Its delay is ${seconds(p.ttlSeconds)}, but the problem allows ${seconds(p.limitSeconds)}.`,
+        hint: `Give the step \`after=${p.limitSeconds}s\` or less.`,
+      }),
       lesson: "races",
     }),
     headline: (p) => [
@@ -80,6 +92,7 @@ function mistimedClaims(blueprint: Blueprint, route: Route): Finding[] {
     if (early?.isCertain === true && route.hops.includes(early.taking))
       findings.push(gate({ rule: "claim-expires-early", params: early.params }, early.taking));
     findings.push(...lateExpiry(blueprint, claim, route));
+    findings.push(...mistimedTimers(blueprint, claim, takingsIn(blueprint, claim, route)));
   }
   return findings;
 }

@@ -15,6 +15,7 @@ import { defineMessage, type Rule } from "../rule.ts";
 import { isGuarded } from "../steps/guards.ts";
 import { hasShape, isAction } from "../steps/shapes.ts";
 import { isUnseen, whichStep } from "../which-step.ts";
+import { isDurableTimer, lostTimer } from "./claim-timers.ts";
 import { asSentence } from "../../text/phrases.ts";
 
 /** `ends` and `reason` are clauses from the task's definition. */
@@ -71,7 +72,8 @@ function endlessClaims(blueprint: Blueprint, route: Route): Finding[] {
     if (open?.route !== route) continue;
     const { taking } = open;
     const { id, ends, why: reason } = claim;
-    const ifNone = { rule: "endless-claim", params: { ends, reason } } as const;
+    const endless = { rule: "endless-claim", params: { ends, reason } } as const;
+    const ifNone = lostTimer(blueprint, claim, taking) ?? endless;
     if (isUnseen(blueprint, `${id}Step`)) continue;
     const candidates = possibleEnds(blueprint, claim, taking, route);
     const picked = whichStep(blueprint, candidates, {
@@ -164,7 +166,7 @@ export function isEnded(
     );
     const ends = (hop: Hop): boolean => {
       if (endsIn === undefined)
-        return route === own ? comesLater(hop, taking) : isCleanupJob(route);
+        return route === own ? comesLater(blueprint, hop, taking) : isCleanupJob(route);
       // An unconditional delete in a request releases the lock, even before `endsIn`.
       const isUnlock = hop.isDelete === true && route.task !== undefined && hop.branch === "always";
       return isUnlock || (route.request === endsIn && hop.branch !== "rare");
@@ -175,10 +177,13 @@ export function isEnded(
 }
 
 /** Whether a later step is triggered by a timer or another message, and so runs even if the claim's holder is gone. */
-function comesLater(hop: Hop, taking: Hop): boolean {
+function comesLater(blueprint: Blueprint, hop: Hop, taking: Hop): boolean {
   return (
     hop.line > taking.line &&
-    (hop.isAfterTimeout === true || consumerOf(hop) !== consumerOf(taking) || isBatched(hop))
+    (hop.isAfterTimeout === true ||
+      consumerOf(hop) !== consumerOf(taking) ||
+      isBatched(hop) ||
+      isDurableTimer(blueprint, hop, taking))
   );
 }
 
@@ -201,7 +206,8 @@ function possibleEnds(blueprint: Blueprint, claim: Claim, taking: Hop, own: Rout
   const mayEnd = (hop: Hop, route: Route): boolean => {
     if (endsIn !== undefined && route.request === endsIn) return isRelated(hop);
     if (endsIn !== undefined) return route.task === undefined && stepOf(hop) === stepOf(taking);
-    if (route === own) return isRelated(hop) ? comesLater(hop, taking) : delivers(hop, taking);
+    if (route === own)
+      return isRelated(hop) ? comesLater(blueprint, hop, taking) : delivers(hop, taking);
     if (route.task !== undefined && !route.task.isInternal) return false;
     const isAboutClaim = route.hops.some(({ name }) => related.includes(name));
     const handsOn = ["send", "pass"].includes(hop.verb) && isAction(hop, route);

@@ -84,7 +84,9 @@ function runsApart(write: Hop, route: Route): boolean {
       stepOf(hop) === stepOf(write) &&
       hop.to === write.to &&
       hop.attributes.guard !== undefined &&
-      (consumerOf(hop) !== consumerOf(write) || write.isAfterTimeout === true),
+      (consumerOf(hop) !== consumerOf(write) ||
+        write.isAfterTimeout === true ||
+        "after" in write.attributes),
   );
 }
 

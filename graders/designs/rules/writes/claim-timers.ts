@@ -1,0 +1,111 @@
+import type { Blueprint, Route } from "../../calculate/blueprint.ts";
+import { type Hop, stepOf } from "../../design/design.ts";
+import type { Claim } from "../../task/design-parts.ts";
+import { type Finding, gate } from "../check.ts";
+import { holds, matchesOf } from "../conditions/conditions.ts";
+import type { LostTimer } from "../freshness/stall-timers.ts";
+import { survivesCrash } from "../freshness/survives-crash.ts";
+import { delaySecondsOf, timerSeconds, ttlSecondsOf } from "../freshness/timer-delays.ts";
+
+/** A step that changes a claim's row some time after the claim was taken. */
+interface ClaimTimer {
+  readonly hop: Hop;
+  readonly afterSeconds: number;
+}
+
+/** Whether a step runs on a timer that starts with a claim, and that a crash does not lose. */
+export function isDurableTimer(blueprint: Blueprint, hop: Hop, taking: Hop): boolean {
+  return delaySecondsOf(blueprint, hop) > delaySecondsOf(blueprint, taking) && survivesCrash(hop);
+}
+
+/** The finding for a claim that nothing ends but a timer in a server's memory. Undefined without such a timer. */
+export function lostTimer(
+  blueprint: Blueprint,
+  claim: Claim,
+  taking: Hop,
+): { rule: "work-never-resumed"; params: LostTimer } | undefined {
+  const [timer] = timersOf(blueprint, claim, taking);
+  if (timer === undefined) return undefined;
+  const { hop, afterSeconds } = timer;
+  const params = { ends: claim.ends, box: hop.from.name, afterSeconds };
+  return { rule: "work-never-resumed", params };
+}
+
+/**
+ * Finds a timer that ends a claim too early or too late.
+ * @param takings the writes of one request that take the claim
+ */
+export function mistimedTimers(
+  blueprint: Blueprint,
+  claim: Claim,
+  takings: readonly Hop[],
+): Finding[] {
+  const taking = takings.find((it) => timersOf(blueprint, claim, it).length > 0);
+  if (taking === undefined) return [];
+  const timers = timersOf(blueprint, claim, taking);
+  const [first, last] = [timers[0], timers.at(-1)];
+  if (first === undefined || last === undefined) return [];
+  const paramsOf = ({ afterSeconds }: ClaimTimer, limitSeconds: number) => ({
+    box: taking.to.name,
+    data: taking.ownName ?? taking.name,
+    ttlSeconds: afterSeconds,
+    limitSeconds,
+    isTimer: true as const,
+  });
+  const { within, lasts, ends } = claim;
+  const isOnlyEnd = !endsOtherwise(blueprint, claim, taking, timers);
+  if (within !== undefined && isOnlyEnd && first.afterSeconds > blueprint.value(within)) {
+    const params = { ...paramsOf(first, blueprint.value(within)), ends };
+    return [gate({ rule: "claim-expires-late", params }, first.hop)];
+  }
+  // Beside another end, a timer's update may do anything else, such as mark that a reminder was sent.
+  const release = isOnlyEnd ? last : timers.find(({ hop }) => hop.isDelete === true);
+  if (lasts === undefined || release === undefined) return [];
+  const neededSeconds = blueprint.value(lasts.for);
+  const isHeldElsewhere = takings.some(
+    (it) => it.to !== taking.to && ttlSecondsOf(it) >= neededSeconds,
+  );
+  if (release.afterSeconds >= neededSeconds || isHeldElsewhere) return [];
+  const params = { ...paramsOf(release, neededSeconds), reason: lasts.why };
+  return [gate({ rule: "claim-expires-early", params }, release.hop)];
+}
+
+/** The timers that may end a claim, quickest first. None for a claim that a later request must release. */
+function timersOf(blueprint: Blueprint, claim: Claim, taking: Hop): ClaimTimer[] {
+  if (claim.endsIn !== undefined) return [];
+  const takenSeconds = delaySecondsOf(blueprint, taking);
+  return changesOf(blueprint, claim, taking)
+    .map((hop) => ({ hop, afterSeconds: delaySecondsOf(blueprint, hop) - takenSeconds }))
+    .filter(({ afterSeconds }) => afterSeconds > 0)
+    .toSorted((a, b) => a.afterSeconds - b.afterSeconds);
+}
+
+/** The later steps of the claim's request, and the steps of jobs, that change the claim's row. */
+function changesOf({ routes }: Blueprint, { takenBy }: Claim, taking: Hop): Hop[] {
+  const steps = [stepOf(taking), ...takenBy.map(({ step }) => step)];
+  const laterIn = ({ task, hops }: Route): readonly Hop[] => {
+    if (hops.includes(taking)) return hops.filter(({ line }) => line > taking.line);
+    // A job that calls a provider settles payments, and may never see an abandoned claim.
+    return task === undefined && !hops.some(({ verb }) => verb === "call") ? hops : [];
+  };
+  return routes.flatMap(laterIn).filter((it) => it.to === taking.to && steps.includes(stepOf(it)));
+}
+
+/** Whether a TTL, a periodic job or a stored time may end a claim in time, whatever its timers do. */
+function endsOtherwise(
+  blueprint: Blueprint,
+  claim: Claim,
+  taking: Hop,
+  timers: readonly ClaimTimer[],
+): boolean {
+  const limitSeconds = claim.within === undefined ? Infinity : blueprint.value(claim.within);
+  if (ttlSecondsOf(taking) < Infinity && ttlSecondsOf(taking) <= limitSeconds) return true;
+  const isTimer = (hop: Hop): boolean => timers.some((it) => it.hop === hop);
+  if (changesOf(blueprint, claim, taking).some((it) => !isTimer(it) && timerSeconds(it) > 0))
+    return true;
+  return claim.unless.some((condition) => {
+    if (holds(blueprint, condition) !== true) return false;
+    const steps = "before" in condition ? matchesOf(blueprint, condition) : [];
+    return steps.length === 0 || steps.some(({ hop }) => !isTimer(hop));
+  });
+}
