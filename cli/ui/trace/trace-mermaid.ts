@@ -1,4 +1,5 @@
 import type { Trace } from "../../../graders/model/index.ts";
+import { participantId } from "../../../graders/model/participant-id.ts";
 import { FAMILY_COLORS } from "../boxes/box-colors.ts";
 import { familyOfLane } from "../boxes/part-families.ts";
 
@@ -8,16 +9,17 @@ const MAX_LINES = 60;
 /** Formats a trace as a Mermaid sequence diagram, with one participant per node or client. */
 export function traceMermaid({ lanes, rows }: Trace): string {
   const head = ["sequenceDiagram", ...participantLines(lanes)];
+  const all = lanes.map(participantId).join(",");
   const lines = rows.map(({ at, lane, from, kind, text }) => {
-    if (lane === "") return `  Note over ${lanes.join(",")}: ${label(text)}`;
+    if (lane === "") return `  Note over ${all}: ${label(text)}`;
     const shown = label(`${at} ms ${text}`);
-    if (from === undefined) return `  Note over ${lane}: ${shown}`;
-    return `  ${from}${kind === "lost" ? "-x" : "->>"}${lane}: ${shown}`;
+    if (from === undefined) return `  Note over ${participantId(lane)}: ${shown}`;
+    return `  ${participantId(from)}${kind === "lost" ? "-x" : "->>"}${participantId(lane)}: ${shown}`;
   });
   const maxRows = MAX_LINES - 1 - lanes.length;
   if (lines.length <= maxRows) return [...head, ...lines].join("\n");
   const omitted = lines.length - maxRows + 1;
-  const folded = `  Note over ${lanes.join(",")}: ${omitted} earlier steps are left out`;
+  const folded = `  Note over ${all}: ${omitted} earlier steps are left out`;
   return [...head, folded, ...lines.slice(omitted)].join("\n");
 }
 
@@ -26,10 +28,11 @@ function participantLines(lanes: readonly string[]): string[] {
   // Mermaid's default theme colors participants by their position.
   const lines = lanes.some(familyOfLane) ? ['  %%{init: {"theme": "neutral"}}%%'] : [];
   for (const lane of lanes) {
+    const id = participantId(lane);
+    const declaration = id === lane ? `participant ${id}` : `participant ${id} as ${label(lane)}`;
     const family = familyOfLane(lane);
-    if (family === undefined) lines.push(`  participant ${lane}`);
-    else
-      lines.push(`  box ${tint(FAMILY_COLORS[family].light)}`, `    participant ${lane}`, "  end");
+    if (family === undefined) lines.push(`  ${declaration}`);
+    else lines.push(`  box ${tint(FAMILY_COLORS[family].light)}`, `    ${declaration}`, "  end");
   }
   return lines;
 }

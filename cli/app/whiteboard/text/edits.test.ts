@@ -167,20 +167,21 @@ describe("boxes", () => {
     ]);
   });
 
-  test.each(["", "a | b", "A: B", "x-->y", "link service", "links db", "x".repeat(61)])(
-    "%j is no name",
-    (name) => {
-      expect(nameProblem(SHEET, "Redis", name)).toEqual(expect.any(String));
-    },
-  );
+  test.each(["", "a | b", "A: B", "x-->y", "links db", "x".repeat(61)])("%j is no name", (name) => {
+    expect(nameProblem(SHEET, "Redis", name)).toEqual(expect.any(String));
+  });
 
-  test.each(["redis", "Link service", "Fan-out (v2)", "缓存", "<img src=x onerror=alert(1)>"])(
-    "%j is one",
-    (name) => {
-      expect(nameProblem(SHEET, "Redis", name)).toBeUndefined();
-      expect(at("redirect", 1, renameBox(SHEET, "Redis", name))[2].to).toBe(name);
-    },
-  );
+  test.each([
+    "redis",
+    "Link service",
+    "link service",
+    "Fan-out (v2)",
+    "缓存",
+    "<img src=x onerror=alert(1)>",
+  ])("%j is one", (name) => {
+    expect(nameProblem(SHEET, "Redis", name)).toBeUndefined();
+    expect(at("redirect", 1, renameBox(SHEET, "Redis", name))[2].to).toBe(name);
+  });
 
   test("a deleted box takes its steps with it, and nothing else", () => {
     expect(changes(removeBox(SHEET, "Links DB"))).toEqual([

@@ -1,3 +1,4 @@
+import { participantId } from "../../../model/participant-id.ts";
 import type { Choice } from "../../design/choice.ts";
 import type { Design, Hop } from "../../design/design.ts";
 import { ATTRIBUTES } from "../../task/attributes.ts";
@@ -20,6 +21,7 @@ function throughBalancer(
   const existing = design.boxes.find(({ kind }) => kind === "balancer");
   const isTaken = design.boxes.some(({ name }) => name.toLowerCase() === NAME.toLowerCase());
   const name = existing?.name ?? (isTaken ? "Front balancer" : NAME);
+  const id = participantId(name);
   const split = calls.map(({ hop: { line, verb }, text }) => ({
     line,
     text: text.replace(CALL, (_, indent, from, arrow, activation, to, message = ":") => {
@@ -28,7 +30,7 @@ function throughBalancer(
         verb === "pass"
           ? [message, ": forward"]
           : [verb === "hold" ? ": hold" : ": request", message];
-      return `${indent}${from}${arrow}${name}${outer}\n${indent}${name}->>${activation}${to}${inner}`;
+      return `${indent}${from}${arrow}${id}${outer}\n${indent}${id}->>${activation}${to}${inner}`;
     }),
   }));
   return {

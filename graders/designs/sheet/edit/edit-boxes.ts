@@ -1,3 +1,4 @@
+import { participantId } from "../../../model/participant-id.ts";
 import { messageIn } from "../drawing/step-label.ts";
 import type { Box } from "../../design/design.ts";
 import type { BoxKind } from "../../task/capacities.ts";
@@ -12,6 +13,7 @@ import { dropMisses } from "./drop-misses.ts";
 import { appendToSection, lineAt, setCell, spliceLines } from "./edit-lines.ts";
 import { removeStep, stepsWithReplies } from "./edit-steps.ts";
 import { keepDrawing } from "./keep-drawing.ts";
+import { escapedForRegExp, withIdReplaced } from "./mentions.ts";
 import { readPositions, writePositions } from "./positions.ts";
 import { type Board, type Diagram, findBox, readBoard } from "./read-board.ts";
 import { editSketch } from "./sketch.ts";
@@ -65,11 +67,12 @@ export function nameProblem(text: string, from: string, to: string): string | un
   if (to.length > MAX_NAME_LENGTH) return `Use at most ${MAX_NAME_LENGTH} characters.`;
   if (/[|:;,*`#\\]|%%|<!--|-[>)]/.test(to))
     return "A diagram cannot hold this name. Leave out arrows and | : ; , * ` # \\ %%";
+  const id = participantId(to);
   const [message] =
-    readSequences([{ text: `${to}->>${to}: call`, line: 1 }], { problems: [], remarks: [] })[0]
+    readSequences([{ text: `${id}->>${id}: call`, line: 1 }], { problems: [], remarks: [] })[0]
       ?.messages ?? [];
-  if (message?.from !== to || message.to !== to)
-    return "A diagram would misread this name. Start it with a capital letter, or choose another.";
+  if (message?.from !== id || message.to !== id)
+    return "A diagram would misread this name. Choose another.";
   const others = readBoard(text).boxes.filter(({ name }) => name !== from);
   return isTaken(others, to) ? "Another box has this name." : undefined;
 }
@@ -88,9 +91,8 @@ export function renameBox(text: string, from: string, to: string): string {
     (line, id, isAlias) =>
       isAlias
         ? line.replace(aliasOf(id), (_, head: string) => head + to)
-        : line
+        : withIdReplaced(line, id, participantId(to))
             .split(STATEMENT_END)
-            .map((it) => it.replace(/^[^:]*/, (head) => head.replace(mentionOf(id), () => to)))
             .map((it) => withCallTo(it, from, to))
             .join(";"),
   );
@@ -111,7 +113,7 @@ export function removeBox(sheet: string, name: string): string {
   const declarations = new Set<number>();
   rewriteMentions(text, board, name, (written, id, _, line) => {
     const declares = new RegExp(
-      `^\\s*(?:(?:create\\s+)?(?:participant|actor)|(?:de)?activate|destroy)\\s+"?${escaped(id)}"?(?:@.*|\\s+as\\s.*|\\s*)$`,
+      `^\\s*(?:(?:create\\s+)?(?:participant|actor)|(?:de)?activate|destroy)\\s+"?${escapedForRegExp(id)}"?(?:@.*|\\s+as\\s.*|\\s*)$`,
       "i",
     );
     if (declares.test(written)) declarations.add(line);
@@ -165,25 +167,14 @@ function rewriteMentions(text: string, board: Board, name: string, rewrite: Rewr
 
 function idsOf({ steps }: Diagram, name: string): Set<string> {
   const ids = steps.flatMap(({ from, to, ids }) => ids.filter((_, at) => [from, to][at] === name));
-  return new Set([...ids, name]);
+  return new Set([...ids, name, participantId(name)]);
 }
 
 function aliasOf(id: string): RegExp {
   return new RegExp(
-    `^(\\s*(?:create\\s+)?(?:participant|actor)\\s+"?${escaped(id)}"?(?:@\\{.*\\})?\\s+as\\s+).+$`,
+    `^(\\s*(?:create\\s+)?(?:participant|actor)\\s+"?${escapedForRegExp(id)}"?(?:@\\{.*\\})?\\s+as\\s+).+$`,
     "i",
   );
-}
-
-/** Matches a participant ID next to an arrow, in a declaration, or as the target of a note. */
-function mentionOf(id: string): RegExp {
-  const before = String.raw`^\s*(?:\d+[.)]\s+)?|[>)→][+-]?\s*|,\s*|\b(?:participant|actor|(?:de)?activate|destroy|over|of)\s+`;
-  const after = String.raw`\s*(?:$|[,@→]|[-—–]{1,2}[>)]|<<|%%)`;
-  return new RegExp(`(?<=${before})"?${escaped(id)}"?(?=${after})`, "g");
-}
-
-function escaped(text: string): string {
-  return text.replace(/[.*+?^${}()|[\]\\]/g, "\\$&");
 }
 
 /** Renames the box in a label such as `call Stripe with a timeout of 5s`. */

@@ -1,3 +1,4 @@
+import { participantId } from "../../../model/participant-id.ts";
 import { readHeading } from "../document/tidy-headings.ts";
 import { STATEMENT_END } from "../drawing/read-sequence.ts";
 import { escapeForMermaid } from "../drawing/step-label.ts";
@@ -174,13 +175,13 @@ function rewriteStep(text: string, step: Step, rewrite: (statement: string) => s
   return spliceLines(text, step.line, 1, line.trim() === "" ? [] : [line]);
 }
 
-/** The participant ID for a box: the alias that the diagram already uses, or else the box's name. */
+/** The participant ID for a box: the alias that the diagram already uses, or else the box's name in a form that Mermaid accepts. */
 function idOf({ steps }: Diagram, name: string): string {
   const step = steps.findLast(({ from, to }) => from === name || to === name);
-  return step?.ids[step.from === name ? 0 : 1] ?? name;
+  return step?.ids[step.from === name ? 0 : 1] ?? participantId(name);
 }
 
 /** Makes a message safe for one Mermaid statement, by escaping or removing separators and comment markers. */
-function oneLine(message: string): string {
+export function oneLine(message: string): string {
   return escapeForMermaid(message).replace(/%{2,}/g, "%").replace(/\s+/g, " ").trim();
 }

@@ -1,6 +1,6 @@
 import type { Frame } from "../drawing/read-sequence.ts";
 import type { Dialect } from "../edit/dialect.ts";
-import { END, indentOf } from "../edit/edit-steps.ts";
+import { END, indentOf, oneLine } from "../edit/edit-steps.ts";
 import type { Diagram, Step } from "../edit/read-board.ts";
 
 /** The kinds of block that control when a step runs: `opt miss`, `loop every 30s`, and any other `opt`. */
@@ -49,7 +49,7 @@ export function setBranch(
   label: string | undefined,
   dialect: Dialect,
 ): string {
-  return reframe(text, diagram, step, "branch", label && `opt ${label}`, dialect);
+  return reframe(text, diagram, step, "branch", label && `opt ${oneLine(label)}`, dialect);
 }
 
 /** The `opt` around a step that is not about a cache. */

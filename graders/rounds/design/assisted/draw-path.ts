@@ -1,5 +1,6 @@
 import { addJob, setDiagramText } from "../../../designs/sheet/edit/edit-steps.ts";
 import { type Diagram, readBoard } from "../../../designs/sheet/edit/read-board.ts";
+import { validLines } from "../../../designs/sheet/edit/valid-lines.ts";
 import { parseMessage } from "../../../designs/sheet/drawing/step-label.ts";
 import type { DictatedPath } from "./dictation.ts";
 import { diagramOf, keepAttributes } from "./keep-answers.ts";
@@ -26,7 +27,11 @@ export function drawPath(sheet: string, path: DictatedPath): ReturnType<typeof k
   const lines = steps
     .flatMap((step) => step.split(/[\r\n]+/))
     .filter((line) => line.trim() !== "sequenceDiagram");
-  const drawn = setDiagramText(roomy, fence, ["sequenceDiagram", ...lines].join("\n  "));
+  const drawn = setDiagramText(
+    roomy,
+    fence,
+    ["sequenceDiagram", ...validLines(lines)].join("\n  "),
+  );
   const quoted = attributes.flatMap(({ attribute }) => attribute.split(/, */));
   const known = attributesIn(before);
   const unquoted = [...attributesIn(diagramOf(drawn, request))]

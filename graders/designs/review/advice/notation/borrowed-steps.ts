@@ -1,3 +1,4 @@
+import { participantId } from "../../../../model/participant-id.ts";
 import { type Box, type Hop, isCacheRead, stepOf } from "../../../design/design.ts";
 import { printMessage } from "../../../sheet/drawing/step-label.ts";
 import { type Failure, NEW_JOB, replacing, type Rewrite } from "./rewrite.ts";
@@ -76,7 +77,7 @@ function lineOf(failure: Failure, hops: readonly Hop[]): string {
   return `${arrow}: ${printMessage({ parts, comment: "" })}`;
 }
 
-/** The name of the user's box that is most like one of ours. */
+/** The participant ID of the user's box that is most like one of ours. */
 function ownBox(failure: Failure, our: Box): string {
   const alike = failure.blueprint.design.boxes.filter(
     ({ capacity }) =>
@@ -85,7 +86,7 @@ function ownBox(failure: Failure, our: Box): string {
   const [best = our] = alike.toSorted(
     (a, b) => likeness(failure, b, our) - likeness(failure, a, our),
   );
-  return best.name;
+  return participantId(best.name);
 }
 
 /** How much a box of the user's is like one of ours, by its kind and its steps. */

@@ -1,3 +1,4 @@
+import { participantId } from "../../../../model/participant-id.ts";
 import type { Route } from "../../../calculate/blueprint.ts";
 import {
   ancestorsOf,
@@ -124,11 +125,11 @@ export function* orderRewrites(failure: Failure, hop: Hop): Generator<Rewrite> {
     yield { notation: [text, stepLine(failure, previous)], replacesLines };
   }
   for (const [line, reply] of source)
-    if (line > start && line < hop.line && reply.startsWith(`${hop.from.name}-->`))
+    if (line > start && line < hop.line && reply.startsWith(`${idOf(hop.from)}-->`))
       yield { notation: [awaited, reply], replacesLines: [line, hop.line] };
   const handOff = ancestorsOf(hop).findLast(({ verb, outboxOf }) => verb === "send" && !outboxOf);
   if (handOff !== undefined && hop.verb === "write") {
-    const direct = `${handOff.from.name}->>${hop.to.name}: ${printMessage(messageIn(text))}`;
+    const direct = `${idOf(handOff.from)}->>${idOf(hop.to)}: ${printMessage(messageIn(text))}`;
     yield {
       notation: [direct, stepLine(failure, handOff)],
       replacesLines: [handOff.line, hop.line],
@@ -139,10 +140,10 @@ export function* orderRewrites(failure: Failure, hop: Hop): Generator<Rewrite> {
 /** The step behind an outbox, a change stream, a queue, a batch or a cache, or made asynchronous. */
 export function* patternRewrites(failure: Failure, hop: Hop): Generator<Rewrite> {
   const { line, verb, part, ownName: data = hop.name } = hop;
-  const [from, to] = [hop.from.name, hop.to.name];
+  const [from, to] = [idOf(hop.from), idOf(hop.to)];
   const text = stepLine(failure, hop);
   const boxOf = (kind: string): string | undefined =>
-    failure.blueprint.design.boxes.find((box) => box.kind === kind)?.name;
+    failure.blueprint.design.boxes.filter((box) => box.kind === kind).map(idOf)[0];
   if (verb === "read") {
     if (!LOAD_CHECKS.includes(failure.finding.check)) return;
     for (const cache of isCacheRead(hop) ? [from] : [boxOf("cache") ?? "Redis", from]) {
@@ -155,15 +156,19 @@ export function* patternRewrites(failure: Failure, hop: Hop): Generator<Rewrite>
     return;
   }
   const queue = boxOf("queue") ?? "Kafka";
-  const worker =
-    failure.blueprint.hops.find((it) => it.to === hop.to && it.from.kind === "worker")?.from.name ??
-    "Async worker";
+  const ofWorker = failure.blueprint.hops.find(
+    (it) => it.to === hop.to && it.from.kind === "worker",
+  );
+  const worker = ofWorker === undefined ? "Async worker" : idOf(ofWorker.from);
   const send = [hop, ...ancestorsOf(hop)].findLast((it) => it.verb === "send" && !it.outboxOf);
   const stored = routeOf(failure, hop)?.hops.findLast(
     (it) => it.line < (send ?? hop).line && it.verb === "write" && isDurableWrite(it),
   );
   if (send && stored) {
-    const [write, relay] = [stepLine(failure, stored), `${stored.to.name}-)${send.to.name}: relay`];
+    const [write, relay] = [
+      stepLine(failure, stored),
+      `${idOf(stored.to)}-)${idOf(send.to)}: relay`,
+    ];
     const isNext = !failure.blueprint.hops.some(
       (it) => it.line > stored.line && it.line < send.line,
     );
@@ -180,7 +185,7 @@ export function* patternRewrites(failure: Failure, hop: Hop): Generator<Rewrite>
       `${queue}-)${worker}: deliver [ack=after]`,
       `${worker}->>${to}: ${printMessage(messageIn(text))}`,
     ];
-    if (stored) yield replacing(line, `${stored.to.name}-)${queue}: relay`, ...consumer);
+    if (stored) yield replacing(line, `${idOf(stored.to)}-)${queue}: relay`, ...consumer);
     yield replacing(line, `${from}->>${queue}: send [ack=stored]`, ...consumer);
   }
   if (verb === "write" && hop.attributes.guard === undefined) {
@@ -188,6 +193,10 @@ export function* patternRewrites(failure: Failure, hop: Hop): Generator<Rewrite>
     yield replacing(line, withAttribute(text, part, "route", "salted"));
   }
   if (failure.finding.rule === "needless-wait") yield replacing(line, text.replace("->>", "-)"));
+}
+
+function idOf({ name }: Hop["to"]): string {
+  return participantId(name);
 }
 
 /** The attributes of one of our steps that mean the same in any design. */

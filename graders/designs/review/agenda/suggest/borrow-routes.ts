@@ -1,3 +1,4 @@
+import { participantId } from "../../../../model/participant-id.ts";
 import type { Blueprint, Route } from "../../../calculate/blueprint.ts";
 import { placementOf } from "../../../calculate/placement-of.ts";
 import { type Box, type Hop, isDurableWrite, stepOf } from "../../../design/design.ts";
@@ -261,7 +262,7 @@ function withBoxes({ blueprint, ours, subject }: Failure, sheet: string, names: 
     const own = names.get(name) ?? name;
     if (
       blueprint.design.boxes.some((it) => it.name === own) ||
-      !steps.some(({ ids }) => ids.includes(own))
+      !steps.some(({ ids }) => ids.includes(participantId(own)))
     )
       continue;
     text = addBox(text, own, kind);
@@ -276,7 +277,10 @@ function withBoxes({ blueprint, ours, subject }: Failure, sheet: string, names: 
 }
 
 function withArrow(line: string, from = "", to = ""): string {
-  return line.replace(ARROW, (_, indent: string, arrow: string) => indent + from + arrow + to);
+  return line.replace(
+    ARROW,
+    (_, indent: string, arrow: string) => indent + participantId(from) + arrow + participantId(to),
+  );
 }
 
 /** One of our steps with the user's names for data, and without the names of our columns. */

@@ -1,0 +1,20 @@
+import { STATEMENT_END } from "../drawing/read-sequence.ts";
+
+/** A diagram's line with another ID for a participant. The texts of messages and notes stay. */
+export function withIdReplaced(line: string, id: string, newId: string): string {
+  return line
+    .split(STATEMENT_END)
+    .map((it) => it.replace(/^[^:]*/, (head) => head.replace(mentionOf(id), () => newId)))
+    .join(";");
+}
+
+/** Matches a participant ID next to an arrow, in a declaration, or as the target of a note. */
+function mentionOf(id: string): RegExp {
+  const before = String.raw`^\s*(?:\d+[.)]\s+)?|[>)→][+-]?\s*|,\s*|\b(?:participant|actor|(?:de)?activate|destroy|over|of)\s+`;
+  const after = String.raw`\s*(?:$|[,@→]|[-—–]{1,2}[>)]|<<|%%)|\s+as\s`;
+  return new RegExp(`(?<=${before})"?${escapedForRegExp(id)}"?(?=${after})`, "g");
+}
+
+export function escapedForRegExp(text: string): string {
+  return text.replace(/[.*+?^${}()|[\]\\]/g, "\\$&");
+}
