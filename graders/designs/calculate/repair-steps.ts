@@ -1,6 +1,7 @@
 import type { Blueprint } from "./blueprint.ts";
 import { ancestorsOf, chainOf, type Hop, isOneMessage, stepOf } from "../design/design.ts";
 import { isInForce } from "../task/editions/editions.ts";
+import { stopsThatLose } from "./stopped-retries.ts";
 
 /** A nightly reconciliation is the slowest job that still counts as recovery. */
 const MAX_RECOVERY_SECONDS = 86_400;
@@ -13,9 +14,26 @@ export function isTooSlowToRecover({ edition }: Blueprint, hop: Hop): boolean {
 
 /** Whether a job's step repairs a lost step, by taking that step or by sending its message again. */
 export function repairs(blueprint: Blueprint, hop: Hop, lost: Hop): boolean {
-  if (stepOf(hop) === stepOf(lost) && (hop.verb !== "write" || hop.to === lost.to)) return true;
+  const isSameStep = stepOf(hop) === stepOf(lost) && (hop.verb !== "write" || hop.to === lost.to);
   const queues = ancestorsOf(lost).flatMap(({ from, to }) => [from, to]);
-  return hop.verb === "send" && queues.includes(hop.to) && !isSentElsewhere(blueprint, hop, lost);
+  const resends =
+    hop.verb === "send" && queues.includes(hop.to) && !isSentElsewhere(blueprint, hop, lost);
+  return (isSameStep || resends) && !isStoppedAgain(blueprint, hop, lost);
+}
+
+/** Whether work that a job hands over again stops at the same write as a retry, since the job leaves that row as it is. */
+function isStoppedAgain(blueprint: Blueprint, hop: Hop, lost: Hop): boolean {
+  const rerun = blueprint.reruns.find(({ hops }) => hops.includes(hop));
+  const job = blueprint.routes.find(({ hops }) => hops.includes(rerun?.call ?? hop));
+  const route = blueprint.routes.find(({ hops }) => hops.includes(lost));
+  if (route === undefined || job === undefined) return false;
+  const isOnTheWay = (stop: Hop): boolean =>
+    rerun === undefined
+      ? hop.verb === "send" && ancestorsOf(stop).some(({ from }) => from === hop.to)
+      : rerun.hops.some(({ line }) => line === stop.line);
+  return stopsThatLose(blueprint, route, lost).some(
+    (stop) => isOnTheWay(stop) && !job.hops.some((it) => stepOf(it) === stepOf(stop)),
+  );
 }
 
 /** Whether a step's message is drawn only to consumers that do not lead to the lost step. One broker has many topics. */

@@ -1,5 +1,10 @@
 import { consumerOf, type Hop, isOneMessage, stepsBefore } from "./design.ts";
 
+/** Whether a step says that the later steps run even if it finds a duplicate, or changes no row. */
+export function goesOn({ attributes }: Hop): boolean {
+  return attributes["onConflict"] === "continue";
+}
+
 /** Whether a lock or a unique key keeps two attempts from both passing the read that precedes a write. */
 export function isLookupGuarded({ attributes: { key, guard } }: Hop): boolean {
   return key === "lookup" && (guard === "lock" || guard === "unique");
@@ -44,7 +49,8 @@ export function refusingCondition(
       it.verb === "write" &&
       isOneMessage(it, write) &&
       names.includes(it.name) &&
-      it.attributes.guard === "state",
+      it.attributes.guard === "state" &&
+      !goesOn(it),
   );
 }
 

@@ -1,7 +1,9 @@
+import { stopsBefore } from "../design/conflicts.ts";
 import type { Hop } from "../design/design.ts";
 import { isResent } from "../design/resends.ts";
 import type { Diagnostic } from "../text/diagnostic.ts";
-import { actionAt, wordsFor } from "./actions.ts";
+import { actionAt } from "./actions.ts";
+import { actionsOf, findsNoWork, LATER, nextPoll, repetitionOf, stopsAt } from "./crash-actions.ts";
 import { placeOf, type CrashModel, starts } from "./crash-model.ts";
 import type { Operation, Program } from "./programs.ts";
 import type { Action } from "./replay.ts";
@@ -21,6 +23,8 @@ interface Thread {
   /** The index of its next operation. */
   readonly at: number;
   readonly isSecondAttempt: boolean;
+  /** The index of the stop whose write the first attempt has made, among the model's stops. */
+  readonly stop?: number;
 }
 
 export interface CrashState {
@@ -36,9 +40,6 @@ export interface CrashState {
 }
 
 type CrashMove = Move<CrashState, Action[]>;
-
-/** The lane of all that follows the request or the job itself: consumers, second attempts and other jobs. */
-const LATER = 1;
 
 /** A state machine that runs the programs with at most one fault that `mayHappen` allows. A run fails if the side effect is missing. */
 export function crashMachine(
@@ -111,7 +112,7 @@ function laneOf({ starter, kind }: Program, { isSecondAttempt }: Thread): number
 }
 
 function advance(
-  { requirement, programs, responsible }: CrashModel,
+  { requirement, programs, responsible, stops }: CrashModel,
   state: CrashState,
   thread: Thread,
   program: Program,
@@ -120,6 +121,16 @@ function advance(
   const lane = laneOf(program, thread);
   const threads = state.threads.filter((it) => it !== thread);
   const hops = operation.kind === "step" ? operation.hops : [];
+  const stop = stops[thread.stop ?? -1];
+  if (stop !== undefined && hops.includes(stop)) {
+    const isSkipped = (hop: Hop): boolean =>
+      stopsBefore(hop, requirement.route.hops).includes(stop);
+    const at = program.operations.findIndex(
+      (it, index) => index > thread.at && !it.hops.some(isSkipped),
+    );
+    if (at !== -1) threads.push({ ...thread, at });
+    return { event: [stopsAt(stop)], state: { ...state, threads } };
+  }
   const { marker } = requirement;
   if (marker !== undefined && hops.includes(marker) && thread.isSecondAttempt && state.isRequired) {
     const params = { box: marker.from.name, data: marker.name };
@@ -157,25 +168,6 @@ function storedAfter(hops: readonly Hop[], state: CrashState): Record<string, st
   return stored;
 }
 
-/** The actions that a replay shows for an operation. The mere arrival of a message is left out. */
-function actionsOf({ head, kind }: Program, operation: Operation, lane: number): Action[] {
-  const [hop] = operation.hops;
-  const box = operation.box.name;
-  if (hop === undefined) {
-    const to = head.from.name;
-    if (box === to) return [];
-    const words: Diagnostic =
-      operation.kind === "ack"
-        ? { rule: "replay-acknowledges", params: { box } }
-        : { rule: "replay-replies", params: { box, to } };
-    return [{ ...words, lane, box, to, line: head.line }];
-  }
-  if (operation.kind === "handOff")
-    return [actionAt(hop, lane, { rule: "replay-hands-off", params: { box, to: hop.to.name } })];
-  if (kind === "handOff" && hop === head && hop.verb === "pass") return [];
-  return [actionAt(hop, lane, wordsFor(hop, operation.hops))];
-}
-
 /** What can go wrong before a program's next operation. A message that is stored cannot get lost. */
 function faultBefore(program: Program, at: number): InjectedFault | undefined {
   const isSettled = program.operations.slice(0, at).some(({ settles }) => settles);
@@ -186,7 +178,7 @@ function faultBefore(program: Program, at: number): InjectedFault | undefined {
 
 /** Ends a thread with a fault, and restarts it if a caller, a queue or a timer would retry. */
 function injectFault(
-  { requirement, policy, programs }: CrashModel,
+  { requirement, policy, programs, stops }: CrashModel,
   state: CrashState,
   thread: Thread,
   { kind, program, isSettled }: InjectedFault,
@@ -222,8 +214,17 @@ function injectFault(
     });
     return { event: [crash, repetitionOf(program), refusal], state: afterFault };
   }
-  if (program.isRepeated || (program.kind === "call" && requirement.marker !== undefined)) {
-    threads.push({ program: thread.program, at: 0, isSecondAttempt: true });
+  const taken = program.operations.slice(0, thread.at).flatMap(({ hops }) => hops);
+  const stop = stops.findIndex((it) => taken.includes(it));
+  // A design that handles duplicates expects its callers to retry.
+  const expectsRetry = requirement.marker !== undefined || stop !== -1;
+  if (program.isRepeated || (program.kind === "call" && expectsRetry)) {
+    threads.push({
+      program: thread.program,
+      at: 0,
+      isSecondAttempt: true,
+      ...(stop !== -1 && { stop }),
+    });
     return { event: [crash, repetitionOf(program)], state: afterFault };
   }
   if (program.kind !== "call") return { event: [crash], state: afterFault };
@@ -233,25 +234,6 @@ function injectFault(
   const params = { box, caller, ...(isResent(head, policy) && { hasRetries: true }) };
   const givesUp: Action = { rule: "replay-crashes-unanswered", params, ...place };
   return { event: [box === caller ? crash : givesUp], state: { ...afterFault, waiting } };
-}
-
-function repetitionOf({ kind, head }: Program): Action {
-  const params = { box: head.from.name };
-  if (kind === "call") return actionAt(head, LATER, { rule: "replay-resends", params });
-  if (head.verb === "deliver") return actionAt(head, LATER, { rule: "replay-redelivers", params });
-  return { rule: "replay-runs-again", params, lane: LATER, box: params.box, line: head.line };
-}
-
-/** The next run of a poller that has already marked its row. */
-function nextPoll({ operations }: Program, hops: readonly Hop[]): Action[] {
-  const marks = operations.find(({ settles }) => settles)?.hops.map(placeOf) ?? [];
-  const poll = hops.find((hop) => hop.verb === "read" && marks.includes(placeOf(hop)));
-  return poll === undefined ? [] : [findsNoWork(poll)];
-}
-
-function findsNoWork(poll: Hop): Action {
-  const params = { box: poll.from.name, data: poll.name };
-  return actionAt(poll, LATER, { rule: "replay-finds-no-work", params });
 }
 
 /** Starts the next program when no thread is running. After the last program, runs the repair jobs. */

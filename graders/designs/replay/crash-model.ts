@@ -1,6 +1,8 @@
 import type { Blueprint } from "../calculate/blueprint.ts";
 import { finishingPolicy } from "../calculate/required-steps.ts";
+import { stopsThatLose } from "../calculate/stopped-retries.ts";
 import { isAfterFailure, isAlternative } from "../design/branches.ts";
+import { stepsToResume } from "../design/conflicts.ts";
 import { ancestorsOf, chainOf, type Hop, rootOf } from "../design/design.ts";
 import { repairs } from "../calculate/repair-steps.ts";
 import type { Policy } from "../task/policy-attributes.ts";
@@ -17,6 +19,8 @@ export interface CrashModel {
   readonly responsible: ReadonlySet<Program>;
   /** The reads by which repair jobs find unfinished work. */
   readonly repairReads: readonly Hop[];
+  /** The writes at which a retry stops, if its first attempt has made them. */
+  readonly stops: readonly Hop[];
 }
 
 export function crashModelOf(blueprint: Blueprint, requirement: Requirement): CrashModel {
@@ -28,7 +32,8 @@ export function crashModelOf(blueprint: Blueprint, requirement: Requirement): Cr
     effect,
     finishingPolicy(blueprint, route, effect),
   );
-  const repairReads = repairReadsFor(blueprint, requirement);
+  const stops = stopsThatLose(blueprint, route, effect);
+  const repairReads = repairReadsFor(blueprint, requirement, stops);
   // A job that polls for the required row does nothing while that row is missing.
   const awaitsEffect = (hop: Hop): boolean => hop.outboxOf !== undefined && hop.parent === effect;
   const isPolled = (hop: Hop): boolean =>
@@ -37,7 +42,7 @@ export function crashModelOf(blueprint: Blueprint, requirement: Requirement): Cr
     repairReads.some((read) => placeOf(read) === placeOf(hop));
   // Skip a trigger that follows from another trigger, since the step is already required by then.
   const firsts = triggers.filter((hop) => !ancestorsOf(hop).some((it) => triggers.includes(it)));
-  const watched = [...ways, ...firsts, ...route.hops.filter(isPolled)];
+  const watched = [...ways, ...firsts, ...stops, ...route.hops.filter(isPolled)];
   const involved = leadingTo(all, watched);
   const programs: Program[] = [];
   for (const program of all.filter((it) => involved.has(it))) {
@@ -49,7 +54,8 @@ export function crashModelOf(blueprint: Blueprint, requirement: Requirement): Cr
     programs.push({ ...program, operations: program.operations.filter(matters) });
   }
   const policy = blueprint.design.policy?.values ?? {};
-  return { requirement, policy, programs, responsible: leadingTo(programs, ways), repairReads };
+  const responsible = leadingTo(programs, ways);
+  return { requirement, policy, programs, responsible, repairReads, stops };
 }
 
 export function starts({ kind, hops }: Operation, program: Program): boolean {
@@ -75,8 +81,13 @@ function leadingTo(programs: readonly Program[], steps: readonly Hop[]): Set<Pro
 }
 
 /** The reads of the jobs that can repair a lost step. */
-function repairReadsFor(blueprint: Blueprint, { route, effect, triggers }: Requirement): Hop[] {
-  const isRepair = (hop: Hop): boolean => repairs(blueprint, hop, effect);
+function repairReadsFor(
+  blueprint: Blueprint,
+  { route, effect, triggers }: Requirement,
+  stops: readonly Hop[],
+): Hop[] {
+  const lost = [effect, ...stops.flatMap((stop) => stepsToResume(effect, stop, route.hops))];
+  const isRepair = (hop: Hop): boolean => lost.some((it) => repairs(blueprint, hop, it));
   const written = route.hops.filter(({ verb }) => verb === "write").map(placeOf);
   const repairReads: Hop[] = [];
   for (const job of blueprint.routes) {

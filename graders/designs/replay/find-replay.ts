@@ -1,5 +1,6 @@
 import type { Blueprint, Route } from "../calculate/blueprint.ts";
 import { ancestorsOf, type Hop, isDurableWrite, stepOf } from "../design/design.ts";
+import { goesOn } from "../design/retry-keys.ts";
 import type { Diagnostic } from "../text/diagnostic.ts";
 import type { InjectedFault } from "./crash-machine.ts";
 import { crash } from "./crash.ts";
@@ -70,7 +71,8 @@ function* races(
         yield raceForRow(blueprint, rival, unguarded(own));
   if (rule !== "lost-update" && rule !== "several-owners") return;
   for (const own of writersOf(params.data)) {
-    const isOwnRace = params.request !== undefined && params.rival === undefined;
+    const isOwnRace =
+      "goesOnTo" in params || (params.request !== undefined && params.rival === undefined);
     const rivals = isOwnRace ? [own] : rivalsOf(blueprint, own, params.rival);
     for (const rival of rivals) yield raceForRow(blueprint, rival, own);
   }
@@ -162,7 +164,7 @@ function requirementsOf(
       const [earlier, later] = route.hops.filter((it) => writes.includes(it));
       return earlier === undefined || later === undefined
         ? []
-        : [{ ...requiredAfter(route, [earlier], later), refusesRetry: true }];
+        : [{ ...requiredAfter(route, [earlier], later), refusesRetry: !goesOn(earlier) }];
     }
     case "sent-before-stored":
       return first(`write ${params.data}`, route.hops).map((it) => storedFirst(route, hop, it));

@@ -1,4 +1,5 @@
 import type { Route } from "../calculate/blueprint.ts";
+import { relayedWrite } from "../design/conflicts.ts";
 import {
   type Box,
   type Hop,
@@ -6,9 +7,7 @@ import {
   isOneMessage,
   isParallel,
   precedesReply,
-  stepOf,
 } from "../design/design.ts";
-import { isRecordOfKeys } from "../design/retry-keys.ts";
 import { isResent } from "../design/resends.ts";
 import type { Policy } from "../task/policy-attributes.ts";
 
@@ -76,13 +75,7 @@ export function programsOf(
       const poller = programs.find(
         ({ head }) => from !== outboxOf && head.outboxOf === outboxOf && head.from === from,
       );
-      const outbox = earlier.findLast((it) => stepOf(it) === "write outbox" && it.to === outboxOf);
-      // A change stream starts with a server's first write of data, whatever that server asks of the store afterwards.
-      const writes = earlier.filter(
-        (it) => it.verb === "write" && it.to === outboxOf && it.parent === parent?.parent,
-      );
-      const change = writes.find((it) => !isRecordOfKeys(it)) ?? writes[0];
-      return poller ?? open("consumer", hop, outbox ?? change ?? parent, true);
+      return poller ?? open("consumer", hop, relayedWrite(hop, earlier), true);
     }
     if (hop.verb === "deliver") {
       const isKept = from.capacity.isDurable === true || from.kind === "external";

@@ -1,4 +1,5 @@
 import type { Blueprint, Route } from "../calculate/blueprint.ts";
+import { stepOfLoser } from "../calculate/race-losers.ts";
 import { type Hop, isLocal, stepOf, stepsBefore } from "../design/design.ts";
 import { hasOneOwner } from "../design/routes.ts";
 import { routeTo } from "../rules/steps/owners.ts";
@@ -22,6 +23,8 @@ interface Turn {
   readonly writes: boolean;
   /** What the writer does instead if it gives up. Absent if the design does not say. */
   readonly refusal?: Action | undefined;
+  /** What the writer goes on to do despite its refusal, as if it had won. */
+  readonly despiteRefusal?: Action;
   /** The guard of the write that follows this read. Such a read decides nothing, so a run may skip it. */
   readonly guard?: string;
 }
@@ -46,9 +49,11 @@ const EXCLUSIVE_GUARDS = ["lock", "owner", "atomic"];
 const REFUSING_GUARDS = ["state", "unique", "version", "atomic", "lock"];
 
 /** A race that fails if two writers both change one row. */
-export function raceForRow({ task }: Blueprint, a: Writer, b: Writer): Scenario {
+export function raceForRow(blueprint: Blueprint, a: Writer, b: Writer): Scenario {
+  const step = stepOfLoser(blueprint, b.route, b.write);
+  if (step !== undefined) return raceWithActingLoser(a, b, step);
   const { name: data } = a.write;
-  const takers = (task.claims ?? []).flatMap(({ takenBy }) => takenBy);
+  const takers = (blueprint.task.claims ?? []).flatMap(({ takenBy }) => takenBy);
   const isClaim =
     a.write === b.write &&
     a.route.task !== undefined &&
@@ -66,6 +71,20 @@ export function raceForRow({ task }: Blueprint, a: Writer, b: Writer): Scenario 
   };
   const turns = [a, b].map((it, lane) => turnsOf(it, lane, isClaim));
   return race([a, b], turns, isClaim ? claim : change);
+}
+
+/** A race that the store decides, but whose loser B goes on to a step that only the winner may take. */
+function raceWithActingLoser(a: Writer, b: Writer, step: Hop): Scenario {
+  const turns = [a, b].map(({ write }, lane): Turn[] => {
+    const turn = { action: actionAt(write, lane, wordsFor(write)), checks: true, writes: true };
+    const refusal = blockedWrite(write, lane, write.attributes.guard ?? "");
+    const despiteRefusal = actionAt(step, lane, wordsFor(step));
+    return [lane === 0 ? turn : { ...turn, refusal, despiteRefusal }];
+  });
+  return race([a, b], turns, {
+    valueAfter: ([winner]) => (winner === undefined ? "old value" : `${winner}'s value`),
+    end: () => ({ rule: "replay-both-won", params: { data: b.write.name } }),
+  });
 }
 
 /** A race that fails if two new rows get the same ID, and the store accepts both. */
@@ -149,7 +168,7 @@ function movesOf(
   const own = turns[lane] ?? [];
   const turn = own[at];
   if (turn === undefined) return [];
-  const { action, refusal } = turn;
+  const { action, refusal, despiteRefusal } = turn;
   // The other writer may hold the row from its read until its write.
   const guard = turns[1 - lane]?.[(state.taken[1 - lane] ?? 0) - 1]?.guard ?? "";
   if (EXCLUSIVE_GUARDS.includes(guard) && turn.guard === guard) {
@@ -160,11 +179,15 @@ function movesOf(
   if (!turn.checks || state.writers.length === 0) {
     const writers = turn.writes ? [...state.writers, LETTERS[lane] ?? ""] : state.writers;
     moves.push({ event: [action], state: { taken: state.taken.with(lane, at + 1), writers } });
-  } else if (refusal !== undefined)
-    moves.push({
-      event: [refusal],
-      state: { ...state, taken: state.taken.with(lane, own.length) },
-    });
+  } else if (refusal !== undefined) {
+    const refused = { ...state, taken: state.taken.with(lane, own.length) };
+    const writers = [...state.writers, LETTERS[lane] ?? ""];
+    moves.push(
+      despiteRefusal === undefined
+        ? { event: [refusal], state: refused }
+        : { event: [refusal, despiteRefusal], state: { ...refused, writers } },
+    );
+  }
   return moves;
 }
 

@@ -1,12 +1,12 @@
 import type { Blueprint, Route } from "../calculate/blueprint.ts";
 import { isKept, isReported, isRequired } from "../calculate/required-steps.ts";
+import { dropsRetry, isMarker } from "../calculate/stopped-retries.ts";
 import { isAfterFailure, isAlternative, isCompensation } from "../design/branches.ts";
 import {
   ancestorsOf,
   consumerOf,
   type Hop,
   isDurableWrite,
-  isLocal,
   isOneMessage,
   rootOf,
   stepOf,
@@ -96,15 +96,10 @@ export function stepsBeforeDone(route: Route): Requirement[] {
 /** The work that follows a deduplication record, if that record says that the work is done. */
 export function markedWork(blueprint: Blueprint, route: Route): Requirement[] {
   const { hops } = route;
-  const guards = Object.values(blueprint.task.data).map(({ once }) => once?.guard);
-  const isMarker = (hop: Hop): boolean =>
-    hop.verb === "write" &&
-    !isLocal(hop) &&
-    (guards.includes(hop.name) || blueprint.data(hop.name).isMarker === true);
-  const marker = hops.find(isMarker);
-  if (marker === undefined || (marker.attributes.state ?? "pending") === "pending") return [];
+  const marker = hops.find((hop) => isMarker(blueprint, hop));
+  if (marker === undefined || dropsRetry(marker) !== true) return [];
   const isWork = (hop: Hop): boolean =>
-    !isMarker(hop) &&
+    !isMarker(blueprint, hop) &&
     (isDurableWrite(hop) || hop.verb === "call") &&
     !isCompensation(hop, hops) &&
     consumerOf(hop) === consumerOf(marker);

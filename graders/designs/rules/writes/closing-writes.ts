@@ -1,6 +1,6 @@
 import type { Blueprint, Route } from "../../calculate/blueprint.ts";
 import { type Hop, isOneMessage } from "../../design/design.ts";
-import { commitTogether } from "../../design/retry-keys.ts";
+import { commitTogether, goesOn } from "../../design/retry-keys.ts";
 import { isInForce } from "../../task/editions/editions.ts";
 import { nameWords } from "../../text/names.ts";
 import { STATUS } from "./attribute-columns.ts";
@@ -17,7 +17,7 @@ export function closesRow({ edition }: Blueprint, { task, hops }: Route, hop: Ho
   return writes.some((closing) => {
     const { guard, state, mode, column = task?.compares?.[closing.name]?.[0] } = closing.attributes;
     const opening = writes.find(({ name, line }) => name === closing.name && line < closing.line);
-    if (guard !== "state" || opening === undefined) return false;
+    if (guard !== "state" || opening === undefined || goesOn(closing)) return false;
     if (WEAK_KEYS.some((key) => key === opening.attributes.key)) return false;
     if (state === "done" && isOneMessage(closing, hop)) return true;
     if (!isInForce({ sinceEdition: 4 }, edition)) return false;

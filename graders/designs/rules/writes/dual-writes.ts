@@ -26,20 +26,30 @@ import { crashHeadline } from "../headline.ts";
 export const DUAL_WRITE_MESSAGES = {
   "dual-write": defineMessage({
     skill: "queues",
-    word: (p: LostStep & { box: string }): Message => ({
+    word: (p: LostStep & { box: string; stopsAt?: string }): Message => ({
       what: `If the server crashes right after ${theRequest(p.request)} has written to ${p.box}, nothing will ever ${lostWorkPhrase(p)}.`,
       why: "These are two separate steps, and nothing makes sure that the second follows the first.",
       hint: "Have the database publish every stored change to a queue (a change stream, or an outbox). A worker then reads that queue and does the second step, even after a crash.",
+      ...(p.stopsAt !== undefined && {
+        what: `If the server crashes right after ${theRequest(p.request)} has written \`${p.stopsAt}\`, nothing will ever ${lostWorkPhrase(p)}.`,
+        why: "The retry finds what its first attempt has written, and stops there.",
+        hint: "Let a retry go on, and give each later step an idempotency key. Or commit the work, or an outbox row for it, in one transaction with that write.",
+      }),
       lesson: "outbox",
     }),
     headline: (p, step) =>
       crashHeadline(
         step,
-        step.to === p.box
-          ? `After the write to ${p.box}, nobody knows that work is left.`
-          : `The write reaches ${p.box}, but its message never reaches ${step.to}.`,
+        p.stopsAt !== undefined
+          ? `The retry stops at \`${p.stopsAt}\`, and skips the rest of the work.`
+          : step.to === p.box
+            ? `After the write to ${p.box}, nobody knows that work is left.`
+            : `The write reaches ${p.box}, but its message never reaches ${step.to}.`,
       ),
-    examples: [{ request: "post", step: "write feeds", box: "DB" }],
+    examples: [
+      { request: "post", step: "write feeds", box: "DB" },
+      { request: "send", step: "write messages", box: "Redis", stopsAt: "dedupKeys" },
+    ],
   }),
   "repair-job-misses-rows": defineMessage({
     skill: "queues",
@@ -185,7 +195,11 @@ function isRetriedTogether({ task, hops }: Route, first: Hop, effect: Hop): bool
 }
 
 /** Whether the effect commits together with the first write. Undefined if it could, but the design does not say. */
-function sharesTransaction(hops: readonly Hop[], first: Hop, effect: Hop): boolean | undefined {
+export function sharesTransaction(
+  hops: readonly Hop[],
+  first: Hop,
+  effect: Hop,
+): boolean | undefined {
   if (effect.to !== first.to || effect.verb !== "write" || consumerOf(effect) !== consumerOf(first))
     return false;
   const isOtherWrite = (it: Hop): boolean =>

@@ -7,10 +7,18 @@ import { type RepeatCause } from "./caller-key.ts";
 import { boxSubject } from "../../text/box-subject.ts";
 
 export type Cause =
-  RepeatCause | "expired-key" | "late-key" | "no-record" | "other-key" | "unawaited-key";
+  | RepeatCause
+  | "expired-key"
+  | "goes-on"
+  | "late-key"
+  | "no-record"
+  | "other-key"
+  | "unawaited-key";
 
 const CAUSES: Readonly<Record<Cause, string>> = {
   "expired-key": "The key that recognizes a duplicate has expired by then.",
+  "goes-on":
+    "An earlier step recognizes the duplicate but goes on, and this step has no idempotency key of its own.",
   "late-key":
     "The idempotency key is stored only after that write. If the server crashes in between, nothing recognizes the retry.",
   "no-record":
@@ -37,6 +45,13 @@ const SAME_KEY = {
   action: CHANGE_ANSWER,
 } as const;
 
+/** How to stop a second effect that has this cause. */
+function fixFor(cause: Cause): Omit<Message, "what"> {
+  const hint =
+    "Give this step an idempotency key too, such as the ID of the stored row. Or stop on a duplicate, and have a transaction or a job finish the work after a crash.";
+  return cause === "goes-on" ? { ...SAME_KEY, hint } : SAME_KEY;
+}
+
 export const RETRY_MESSAGES = {
   "written-twice": defineMessage({
     skill: "retries",
@@ -49,7 +64,7 @@ export const RETRY_MESSAGES = {
     }): Message => ({
       what: `If ${theRequest(p.request)} is retried, it writes \`${p.data}\` twice.`,
       why: CAUSES[p.cause],
-      ...SAME_KEY,
+      ...fixFor(p.cause),
       ...(p.limitSeconds !== undefined && {
         hint: `A duplicate can arrive ${seconds(p.limitSeconds)} later. Keep the key that long, instead of ${seconds(p.ttlSeconds ?? 0)}.`,
       }),
@@ -66,7 +81,10 @@ export const RETRY_MESSAGES = {
       `${step.request} happens twice`,
       `A reply is lost, and to ${step.to} the retry looks like a new request.`,
     ],
-    examples: [{ request: "pay", data: "payments", cause: "fresh" }],
+    examples: [
+      { request: "pay", data: "payments", cause: "fresh" },
+      { request: "review", data: "ratings", cause: "goes-on" },
+    ],
   }),
   "retry-condition-not-checked": defineMessage({
     isOnTrust: true,
@@ -120,7 +138,7 @@ export const RETRY_MESSAGES = {
     }): Message => ({
       what: `If ${theRequest(p.request)} is retried, it calls ${p.box} twice, and ${p.consequence}.`,
       why: CAUSES[p.cause],
-      ...SAME_KEY,
+      ...fixFor(p.cause),
     }),
     headline: (p) => [
       `One call reaches ${p.box} twice`,

@@ -1,8 +1,9 @@
 import type { Blueprint, Route } from "../../calculate/blueprint.ts";
+import { stopsThatLose } from "../../calculate/stopped-retries.ts";
 import { isAfterFailure, isAlternative } from "../../design/branches.ts";
 import { type Hop, isDurableWrite, stepOf } from "../../design/design.ts";
 import { isCoveredByResend, isResentFromMemory } from "../../design/resends.ts";
-import { commitTogether } from "../../design/retry-keys.ts";
+import { commitTogether, goesOn } from "../../design/retry-keys.ts";
 import { isInForce } from "../../task/editions/editions.ts";
 import { inNotation, type Message } from "../../text/message.ts";
 import { theRequest } from "../../text/phrases.ts";
@@ -79,9 +80,10 @@ function isRepaired(blueprint: Blueprint, route: Route, first: Hop, second: Hop)
     route.hops.some((it) => stepOf(it) === stepOf(first) && it.line > second.line);
   const polls = route.task?.isInternal === true && `read ${first.name}` in route.way;
   if (polls && isLease) return true;
-  // Without a key, a retry fails the check that its first attempt has passed, and stops there.
+  // Without a key, a retry fails the check that its first attempt has passed, and stops there unless the step says otherwise.
+  const failsCheck = (guard ?? "none") !== "none" && !["caller", "row", "same"].includes(key ?? "");
   const refusesRetry =
-    (guard ?? "none") !== "none" && !["caller", "row", "same"].includes(key ?? "");
+    (failsCheck && !goesOn(first)) || stopsThatLose(blueprint, route, second).length > 0;
   const mayRetry = !refusesRetry && !isResentFromMemory(second, route.hops);
   if (mayRetry && isCoveredByResend(second, design.policy?.values ?? {})) return true;
   const isOfPair = ({ name }: Hop): boolean => name === first.name || name === second.name;

@@ -1,0 +1,59 @@
+import { hasRetryKey } from "../design/conflicts.ts";
+import type { Hop } from "../design/design.ts";
+import type { Diagnostic } from "../text/diagnostic.ts";
+import { actionAt, wordsFor } from "./actions.ts";
+import { placeOf } from "./crash-model.ts";
+import type { Operation, Program } from "./programs.ts";
+import type { Action } from "./replay.ts";
+
+/* What a replay of a crash shows for the moves of its machine. */
+
+/** The lane of all that follows the request or the job itself: consumers, second attempts and other jobs. */
+export const LATER = 1;
+
+/** The actions that a replay shows for an operation. The mere arrival of a message is left out. */
+export function actionsOf({ head, kind }: Program, operation: Operation, lane: number): Action[] {
+  const [hop] = operation.hops;
+  const box = operation.box.name;
+  if (hop === undefined) {
+    const to = head.from.name;
+    if (box === to) return [];
+    const words: Diagnostic =
+      operation.kind === "ack"
+        ? { rule: "replay-acknowledges", params: { box } }
+        : { rule: "replay-replies", params: { box, to } };
+    return [{ ...words, lane, box, to, line: head.line }];
+  }
+  if (operation.kind === "handOff")
+    return [actionAt(hop, lane, { rule: "replay-hands-off", params: { box, to: hop.to.name } })];
+  if (kind === "handOff" && hop === head && hop.verb === "pass") return [];
+  return [actionAt(hop, lane, wordsFor(hop, operation.hops))];
+}
+
+/** The action that starts a second attempt. */
+export function repetitionOf({ kind, head }: Program): Action {
+  const params = { box: head.from.name };
+  if (kind === "call") return actionAt(head, LATER, { rule: "replay-resends", params });
+  if (head.verb === "deliver") return actionAt(head, LATER, { rule: "replay-redelivers", params });
+  return { rule: "replay-runs-again", params, lane: LATER, box: params.box, line: head.line };
+}
+
+/** The next run of a poller that has already marked its row. */
+export function nextPoll({ operations }: Program, hops: readonly Hop[]): Action[] {
+  const marks = operations.find(({ settles }) => settles)?.hops.map(placeOf) ?? [];
+  const poll = hops.find((hop) => hop.verb === "read" && marks.includes(placeOf(hop)));
+  return poll === undefined ? [] : [findsNoWork(poll)];
+}
+
+export function findsNoWork(poll: Hop): Action {
+  const params = { box: poll.from.name, data: poll.name };
+  return actionAt(poll, LATER, { rule: "replay-finds-no-work", params });
+}
+
+/** A retry that finds what its first attempt has written, and stops. */
+export function stopsAt(write: Hop): Action {
+  const params = { box: write.from.name, data: write.name };
+  const isRefused = write.attributes.guard === "state" && !hasRetryKey(write);
+  const rule = isRefused ? "replay-retry-refused" : "replay-drops-duplicate";
+  return actionAt(write, LATER, { rule, params });
+}

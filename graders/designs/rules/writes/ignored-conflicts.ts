@@ -1,0 +1,38 @@
+import type { Blueprint, Route } from "../../calculate/blueprint.ts";
+import { stepOfLoser } from "../../calculate/race-losers.ts";
+import { hasRetryKey, stepsAfterConflict } from "../../design/conflicts.ts";
+import { type Hop, isDurableWrite } from "../../design/design.ts";
+import { ask } from "../ask.ts";
+import { type Finding, gate } from "../check.ts";
+import { reportedStep } from "../steps/reported-step.ts";
+
+/* The faults of a step that goes on after a duplicate, or after it has changed no row. */
+
+/** Finds the writes after which the loser of a race acts as if it had won. */
+export function actingLosers(blueprint: Blueprint, route: Route): Finding[] {
+  return route.hops.flatMap((write) => {
+    const step = stepOfLoser(blueprint, route, write);
+    if (step === undefined) return [];
+    const race = { request: route.request, data: write.name, guard: "none" } as const;
+    return gate({ rule: "lost-update", params: { ...race, goesOnTo: reportedStep(step) } }, write);
+  });
+}
+
+/** Finds the increments that a retry makes again, because it goes on past its idempotency key. */
+export function additionsAfterDuplicate(blueprint: Blueprint, route: Route): Finding[] {
+  const { request = "", hops } = route;
+  return hops.flatMap((hop) => {
+    const { mode, key, guard = "none" } = hop.attributes;
+    if (mode !== "add" || !isDurableWrite(hop) || !["none", "atomic"].includes(guard)) return [];
+    if (blueprint.data(hop.name).loss === "harmless" || !followsDuplicate(hop, hops)) return [];
+    if (key === undefined) return ask(hop, "key", "fresh caller lookup row none same");
+    if (key !== "none" && key !== "fresh") return [];
+    const params = { request, data: hop.name, cause: "goes-on" } as const;
+    return gate({ rule: "written-twice", params }, hop);
+  });
+}
+
+/** Whether a retry reaches a step although an earlier write has recognized it as a duplicate. */
+export function followsDuplicate(step: Hop, hops: readonly Hop[]): boolean {
+  return hops.some((it) => hasRetryKey(it) && stepsAfterConflict(it, hops).includes(step));
+}
