@@ -163,6 +163,7 @@ export const Question = z.strictObject({
         letter: z.enum(["a", "b", "c", "d", "e", "f"]).optional(),
         text: Text,
         consequence: Text.optional(),
+        unsupported: Text.optional(),
         saidBy: z.record(Id, z.array(Text).min(1)).optional(),
         saidByStatus: z.record(Id, z.array(Text).min(1)).optional(),
         isBelieved: z.boolean().optional(),

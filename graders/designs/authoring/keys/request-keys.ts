@@ -127,8 +127,10 @@ export const REQUEST_PARTS: readonly DescribedPart[] = [
       "The letter that candidates tick, and that their worksheets store. Give one to every option, and the order of the list no longer matters. By default, the option's place in the list.",
     consequence:
       "What goes wrong with this answer, which makes it a wrong one: `most notes are never saved again`. Leave it out of a correct answer.",
+    unsupported:
+      "What breaks if a step gives this correct answer by `saidBy`, but the design lacks its `needs`: `no feed shows a celebrity's tweet`. With it, such a step is held to this answer.",
     saidBy:
-      'Attributes of the step that already give this answer, so that kata does not ask: `{ "fail": ["skip"], "timeout": ["<300ms"] }`.',
+      'Attributes of the step that already give this answer, so that kata does not ask: `{ "fail": ["skip"], "timeout": ["<300ms"] }`. A step that gives a wrong answer this way fails in every edition.',
     saidByStatus:
       'The statuses of an operation that already give this answer, so that it needs no tick: `{ "getUrl": ["302"] }`.',
     isBelieved:

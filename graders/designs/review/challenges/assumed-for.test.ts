@@ -11,7 +11,7 @@ function assumedIn({ design }: WorksheetReport, id: string): string[] {
 }
 
 test.for([
-  ["celebrity", "celebrity=pull", "assumed-logic"],
+  ["celebrity", "except=largest", "assumed-logic"],
   ["serverDies", "ack=after", "assumed-safe"],
 ] as const)("a pass of %s says that kata has assumed %s", ([id, stated, rule]) => {
   const silent = gradeEdited("twitter", { edits: [[`[${stated}]`, "[]"]] }, OPTIONS);

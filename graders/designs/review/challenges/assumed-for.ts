@@ -1,7 +1,7 @@
 import type { Calculation } from "../../calculate/calculation.ts";
 import type { Assumption } from "../../design/assumption.ts";
 import { isDurableWrite } from "../../design/design.ts";
-import { questionsRaisedBy } from "../../rules/conditions/drawn-answers.rule.ts";
+import { questionsRaisedBy, statedAnswer } from "../../rules/conditions/drawn-answers.rule.ts";
 import type { Challenge } from "../../task/challenge.ts";
 import { isInForce } from "../../task/editions/editions.ts";
 import { CHALLENGES_DECIDE } from "../../task/editions/task-in-edition.ts";
@@ -19,9 +19,12 @@ export function assumedFor(
   const { blueprint, sizes } = calculation;
   if (!isInForce(CHALLENGES_DECIDE, blueprint.edition)) return [];
   const assumed: Diagnostic[] = [];
-  for (const [id, { assumes, options }] of questionsRaisedBy(blueprint)) {
+  for (const [id, question] of questionsRaisedBy(blueprint)) {
+    const { assumes, options } = question;
     const correct = options.flatMap((it) => (it.consequence === undefined && it.id) || []);
-    const isStated = blueprint.hops.some((it) => correct.includes(it.attributes[id] ?? ""));
+    const isStated =
+      statedAnswer(blueprint, id, question) !== undefined ||
+      blueprint.hops.some((it) => correct.includes(it.attributes[id] ?? ""));
     if (assumes !== undefined && !isStated && coversCheck(challenge, `question.${id}`))
       assumed.push({ rule: "assumed-logic", params: { that: assumes } });
   }

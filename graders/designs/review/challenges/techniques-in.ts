@@ -49,7 +49,10 @@ function shownBy(
   );
   const shows: Record<string, boolean> = {
     CDN: to.kind === "cdn" && !isWrite,
-    "hybrid fan-out": isWrite && isList && Object.values(stated).includes("pull"),
+    "hybrid fan-out":
+      isWrite &&
+      isList &&
+      (stated["except"] === "largest" || Object.values(stated).includes("pull")),
     "fan-out on write": isWrite && isList && count > 1,
     "fan-out on read": isRead && hasShorterWay,
     "transactional outbox": isWrite && name === "outbox" && !hop.isDelete,

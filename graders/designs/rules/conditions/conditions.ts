@@ -7,6 +7,7 @@ import { isSameKey } from "../../design/is-same-key.ts";
 import { keyIn, routeOf } from "../../design/routes.ts";
 import { secondsOf } from "../../task/attributes.ts";
 import type { Condition, StepCondition } from "../../task/condition.ts";
+import { isHeldTo } from "../../task/held-options.ts";
 import { isInForce } from "../../task/editions/editions.ts";
 import { RUNS } from "../../task/further-attributes.ts";
 import { ask, askAttribute } from "../ask.ts";
@@ -136,8 +137,10 @@ export function fits(
 /** An attribute of a step. A stored answer to a retired question is ignored, in favor of what the step does. */
 function valueAt({ task }: Blueprint, hop: Hop, name: string): string | undefined {
   const retired = task.retiredQuestions?.[name];
-  if (retired?.at === undefined) return hop.attributes[name];
-  return retired.options.find(({ saidBy }) => saidBy && hasAttributes(hop, saidBy))?.id ?? "";
+  const options = (retired ?? task.questions[name])?.options ?? [];
+  const said = options.find(({ saidBy }) => saidBy && hasAttributes(hop, saidBy));
+  if (retired?.at !== undefined) return said?.id ?? "";
+  return hop.attributes[name] ?? (isHeldTo(said) ? said.id : undefined);
 }
 
 /** How a step finds its machine. A partition key can say so in place of `route`. */

@@ -1,19 +1,22 @@
 import type { Blueprint } from "../../calculate/blueprint.ts";
+import type { Hop } from "../../design/design.ts";
 import { isRecordOfKeys } from "../../design/retry-keys.ts";
 import { isRowId } from "../../sheet/tables/column-kinds.ts";
 import { columnNamed } from "../../sheet/tables/match-columns.ts";
 import type { Condition, FieldCondition } from "../../task/condition.ts";
 import type { Question } from "../../task/design-parts.ts";
+import { isHeldTo, type Option } from "../../task/held-options.ts";
 import type { Diagnostic } from "../../text/diagnostic.ts";
 import type { Message } from "../../text/message.ts";
 import { asSentence, listText } from "../../text/phrases.ts";
-import type { Check } from "../check.ts";
+import { type Check, gate } from "../check.ts";
 import { defineMessage, type Rule } from "../rule.ts";
 import { ELSEWHERE } from "../tables/picked-fields.ts";
 import { isUniqueOnTrust } from "../tables/rival-keys.ts";
 import { isDescriptive } from "../tables/step-columns.ts";
 import { isGuarded } from "../steps/guards.ts";
 import { anyOf, hasAttributes, holds, type Truth } from "./conditions.ts";
+import { optionAt, optionSaidBy } from "./said-answers.ts";
 import { stepsRaising } from "./task-questions.rule.ts";
 import { hasOwnData, stepsOnOwnData } from "./unrecognized-steps.ts";
 
@@ -34,6 +37,17 @@ const MESSAGES = {
         breaks: "a seat stays held forever",
         lacks: ["an end time for each hold", "a background job that frees seats"],
       },
+    ],
+  }),
+  "step-causes-scenario": defineMessage({
+    word: (p: { breaks: string; fix?: string | undefined }): Message => ({
+      what: asSentence(p.breaks),
+      why: "That follows from what this step says.",
+      hint: p.fix && `Your design needs ${p.fix}.`,
+    }),
+    headline: (p) => ["This step breaks a guarantee", asSentence(p.breaks)],
+    examples: [
+      { breaks: "a celebrity's tweet takes 100M writes", fix: "`except=largest` on this step" },
     ],
   }),
   "scenario-not-checked": defineMessage({
@@ -77,12 +91,18 @@ function checkDrawnAnswers(blueprint: Blueprint): Check[] {
 function checkQuestion(blueprint: Blueprint, id: string, question: Question): Check {
   const check = { id: `question.${id}`, label: question.ask, weight: 0, faults: [] };
   const steps = stepsRaising(blueprint, question);
-  const step = steps.find(({ branch }) => branch !== "rare") ?? steps[0];
+  const stated = statedAnswer(blueprint, id, question);
+  const step = stated?.step ?? steps.find(({ branch }) => branch !== "rare") ?? steps[0];
+  if (stated?.option.consequence !== undefined) {
+    const fix = question.options.find((it) => it.saidBy && it.consequence === undefined)?.saidBy;
+    const params = { breaks: question.unsupported ?? "", fix: fix && attributesText(fix) };
+    return { ...check, faults: [gate({ rule: "step-causes-scenario", params }, stated.step)] };
+  }
   const policy = blueprint.design.policy?.values;
   const withPolicy = steps.map((it) => ({ ...it, attributes: { ...policy, ...it.attributes } }));
   const supports: Support[] = [];
   const lacks = new Set<string>();
-  for (const { consequence, saidBy, needs } of question.options) {
+  for (const { consequence, saidBy, needs } of stated ? [stated.option] : question.options) {
     if (consequence !== undefined) continue;
     if (step !== undefined && saidBy !== undefined && needs.length === 0) {
       supports.push(withPolicy.some((it) => hasAttributes(it, saidBy)));
@@ -98,9 +118,27 @@ function checkQuestion(blueprint: Blueprint, id: string, question: Question): Ch
   if (support === true) return check;
   if (support === "unclear") return { ...check, untested: "unclear" };
   if (support !== false) return { ...check, faults: [{ ...support, isGate: true }] };
-  const params = { breaks: question.unsupported ?? "", lacks: [...lacks] };
+  const breaks = stated?.option.unsupported ?? question.unsupported ?? "";
+  const params = { breaks, lacks: [...lacks] };
   const line = step?.line ?? lineOfRequest(blueprint, question);
   return { ...check, faults: [{ rule: "scenario-not-handled", params, isGate: true, line }] };
+}
+
+/** The first usual step whose attributes decide a retired question, and the option that they give. */
+export function statedAnswer(
+  blueprint: Blueprint,
+  id: string,
+  question: Question,
+): { step: Hop; option: Option } | undefined {
+  for (const step of stepsRaising(blueprint, question)) {
+    const option = optionSaidBy(step, question);
+    if (step.branch === "rare" || !isHeldTo(option)) continue;
+    // A stored answer may explain a step that looks wrong, such as a push to only those who are online.
+    const isExplained =
+      option.consequence !== undefined && optionAt(step, id, question)?.consequence === undefined;
+    if (!isExplained) return { step, option };
+  }
+  return undefined;
 }
 
 /** The attributes that give an option, as a clause such as "`fail=hedge` on this step". */

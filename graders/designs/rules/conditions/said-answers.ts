@@ -1,8 +1,7 @@
 import type { Hop } from "../../design/design.ts";
 import type { Question } from "../../task/design-parts.ts";
+import type { Option } from "../../task/held-options.ts";
 import { hasAttributes } from "./conditions.ts";
-
-type Option = Question["options"][number];
 
 /** The option that a step's own attributes give, through the option's `saidBy`. */
 export function optionSaidBy(hop: Hop, { options }: Pick<Question, "options">): Option | undefined {
@@ -18,9 +17,4 @@ export function optionAt(hop: Hop, id: string, question: Question): Option | und
   if (!(id in hop.attributes)) return said;
   const stored = question.options.find((it) => it.id === hop.attributes[id]);
   return said?.consequence !== undefined && stored?.saidBy !== undefined ? said : stored;
-}
-
-/** Whether a step that gives this option is judged by it alone, whatever else the design has. */
-export function isHeldTo(option: Option | undefined): option is Option {
-  return (option?.consequence ?? option?.unsupported) !== undefined;
 }

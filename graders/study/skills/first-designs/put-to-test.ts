@@ -4,6 +4,8 @@ import type { Check } from "../../../designs/rules/check.ts";
 import { CHECK_GUIDES } from "../../../designs/rules/look-up.ts";
 import { readsOwnCache } from "../../../designs/rules/steps/shapes.ts";
 import { isDatabase } from "../../../designs/rules/tables/keyed-reads.ts";
+import { optionSaidBy } from "../../../designs/rules/conditions/said-answers.ts";
+import { isHeldTo } from "../../../designs/task/held-options.ts";
 import { LETTERS } from "../../../designs/task/option-letters.ts";
 import type { DrawnDesign } from "./drawn-design.ts";
 
@@ -38,9 +40,10 @@ export function lacksCache({ blueprint, ours }: DrawnDesign): boolean {
 function isOwnAnswer(blueprint: Blueprint, id: string): boolean {
   const [letter] = blueprint.design.answers.get(id)?.letters ?? [];
   const atStep = blueprint.hops.find(({ attributes }) => id in attributes)?.attributes[id];
-  const option = blueprint.task.questions[id]?.options.find((it, at) =>
-    atStep === undefined ? LETTERS[at] === letter : it.id === atStep,
-  );
+  const { options = [] } = blueprint.task.questions[id] ?? {};
+  const option =
+    options.find((it, at) => (atStep === undefined ? LETTERS[at] === letter : it.id === atStep)) ??
+    blueprint.hops.map((hop) => optionSaidBy(hop, { options })).find(isHeldTo);
   return (
     option?.needs
       .flatMap(({ anyOf }) => anyOf)
