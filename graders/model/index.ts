@@ -44,3 +44,4 @@ export { compilerOptions, isHarmless, STUB_FALLBACK } from "./type-rules.ts";
 export { unwrittenMethod } from "./unwritten-method.ts";
 export { withoutControls } from "./without-controls.ts";
 export { pythonName } from "./python-names.ts";
+export { participantId } from "./participant-id.ts";

@@ -1,5 +1,4 @@
-import type { Trace } from "../../../graders/model/index.ts";
-import { participantId } from "../../../graders/model/participant-id.ts";
+import { participantId, type Trace } from "../../../graders/model/index.ts";
 import { FAMILY_COLORS } from "../boxes/box-colors.ts";
 import { familyOfLane } from "../boxes/part-families.ts";
 
