@@ -1,10 +1,19 @@
 import { type Hop, stepsBefore } from "../design/design.ts";
 import { isSameKey } from "../design/is-same-key.ts";
+import { valuesTestedBy } from "../design/own-values.ts";
 import { acceptsVouching } from "../task/editions/vouching.ts";
 import type { Blueprint } from "./blueprint.ts";
 import { placementOf } from "./placement-of.ts";
 
 const TIME = /(?:At|_at|[tT]ime|[tT]imestamp)$/;
+
+/** Whether a read says that it has a partition key: by `knows`, or else by comparing that key's column. */
+export function statesKey(blueprint: Blueprint, read: Hop, key: string): boolean {
+  const { knows } = read.attributes;
+  if (knows !== undefined) return knows === key;
+  const column = placementOf(blueprint, read)?.roles.get(key)?.name ?? key;
+  return valuesTestedBy(read).some((it) => isSameKey(it.column, column));
+}
 
 /** Whether a request can have a key at a read: its caller gives the key, or an earlier step may return it. */
 export function mayKnowKey(blueprint: Blueprint, read: Hop, key: string): boolean {

@@ -1,7 +1,7 @@
 import { type Box, type Hop, spreadsByItself, stepOf } from "../design/design.ts";
 import type { Blueprint } from "./blueprint.ts";
 import { generalKindOf } from "../task/capacities.ts";
-import { mayKnowKey } from "./known-keys.ts";
+import { mayKnowKey, statesKey } from "./known-keys.ts";
 import { spreadEventWrites } from "./event-rows.ts";
 import { mainPlacementOf } from "./placement-of.ts";
 
@@ -32,7 +32,7 @@ export function spreadOf(blueprint: Blueprint, box: Box, name: string): Spread |
   const assumed = [...scatters, ...unaware.map(({ request }) => request)];
   const isTold = (request: string): boolean =>
     readsOf(blueprint, request, box, name).some(
-      (read) => read.attributes["knows"] === key && mayKnowKey(blueprint, read, key),
+      (read) => statesKey(blueprint, read, key) && mayKnowKey(blueprint, read, key),
     );
   return { key, hotShare, scatters: assumed.filter((request) => !isTold(request)) };
 }

@@ -55,3 +55,9 @@ export function isPoll(hop: Hop, { request }: Pick<Path, "request">): boolean {
   const isCalled = chain.some((it) => it.verb === "deliver" || it.from.capacity.role === "outside");
   return !isCalled && (request === undefined || hop.parent === undefined);
 }
+
+/** Whether a write may leave the column of one of its equalities with another value. */
+export function changes(write: Hop, tested: ColumnValue): boolean {
+  const next = entryFor(valuesSetBy(write), tested.column);
+  return write.isDelete === true || (next !== undefined && !isSameValue(next, tested));
+}

@@ -63,7 +63,8 @@ function* races(
   if (rule === "id-collision") for (const it of writersOf(params.data)) yield raceForId(it);
   if (rule === "unique-key-across-shards")
     for (const it of writersOf(params.data)) yield raceForUniqueKey(it, params.columns);
-  if (rule === "attribute-without-column" && params.attribute.startsWith("guard"))
+  const lacksColumn = rule === "attribute-without-column" && params.attribute.startsWith("guard");
+  if (lacksColumn || rule === "condition-unchanged")
     for (const it of writersOf(params.data).map(unguarded)) yield raceForRow(blueprint, it, it);
   if (rule === "guard-bypassed")
     for (const own of writersOf(params.data))

@@ -10,6 +10,7 @@ export function headlineKeyOf(
 ): string {
   switch (finding.rule) {
     case "lost-update":
+    case "condition-unchanged":
     case "several-owners":
     case "regions-conflict":
       return `race.${finding.params.data}`;

@@ -23,6 +23,9 @@ export const NOT_CHECKED = {
         ? `“${p.request}”, which your design leaves out.`
         : `“${p.request}”, which your design leaves out: ${listText(p.promises.map((it) => `whether ${it}`))}.`,
   }),
+  "condition-not-checked": (p: { line: number; condition: string }): Message => ({
+    what: `The condition “${p.condition}” on line ${p.line}. kata checks only conditions that compare a column with a value by equality.`,
+  }),
   "incident-not-checked": (p: { title: string }): Message => ({
     what: `How the design gets through the incident “${p.title}”.`,
   }),

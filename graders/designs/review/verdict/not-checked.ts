@@ -36,9 +36,21 @@ export function notCheckedIn(blueprint: Blueprint, extent: Extent): Diagnostic[]
     const params = { request: task.requests[id]?.label ?? id, promises: own };
     items.push({ rule: "request-not-checked", params });
   }
+  items.push(...uncheckedConditions(blueprint));
   if (extent.isComputed)
     items.push(...unplayedIncidents(blueprint, extent), ...takenOnTrust(blueprint, extent));
   return distinctDoubts(items);
+}
+
+/** The conditions that steps state in their own words. */
+function uncheckedConditions({ hops }: Blueprint): Diagnostic[] {
+  const items: Diagnostic[] = [];
+  for (const { line, attributes } of hops) {
+    const condition = attributes["if"];
+    if (condition !== undefined)
+      items.push({ rule: "condition-not-checked", params: { line, condition } });
+  }
+  return items;
 }
 
 /** Whether neither a rule nor one of the task's questions checks a guarantee. */

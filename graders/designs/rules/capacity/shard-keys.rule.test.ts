@@ -92,6 +92,7 @@ test("a cache's partition key is judged if the sheet states one", () => {
 test.each([
   ["", [asksFor("knows", "ask-key-known"), asksFor("knows", "ask-key-known")]],
   ["knows=rowID", []],
+  ["where=row_id:?", []],
   ["knows=none", [fails("box-overloaded"), fails("read-of-all-shards")]],
 ])(
   "an earlier read may supply the key, and the load waits for that answer: %j",

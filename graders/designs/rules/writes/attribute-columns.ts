@@ -14,6 +14,7 @@ import { isDatabase } from "../tables/keyed-reads.ts";
 import { CLAIMANT, rivalQuestion } from "../tables/rival-keys.ts";
 import { isDescriptive, type StepTable, stepTableOf } from "../tables/step-columns.ts";
 import { type ColumnAttribute, needsColumn } from "./column-messages.ts";
+import { conditionColumn, statesItsColumns } from "./stated-columns.ts";
 
 type Name = "guard" | "key" | "state";
 
@@ -63,6 +64,7 @@ function readingsOf(blueprint: Blueprint, name: Name): Finding[] {
       const attribute = `${name}=${hop.attributes[name]}`;
       if (!needsColumn(attribute) || !isKeptInRow(blueprint, route, hop, attribute)) continue;
       if (deletes.some((it) => it.name === hop.name && it.to === hop.to)) continue;
+      if (statesItsColumns(blueprint, route, hop, attribute)) continue;
       const reading = readingAt(blueprint, route, hop, attribute);
       if (reading !== undefined) readings.push(gate(reading, hop));
     }
@@ -110,8 +112,10 @@ function isKeptInRow(
 }
 
 /** The value of `column`, if it is meant for this attribute. A client's key comes first, and then the guard. */
-function namedColumn({ attributes }: Hop, attribute: ColumnAttribute): string | undefined {
-  const { key, guard, mode, column } = attributes;
+function namedColumn(hop: Hop, attribute: ColumnAttribute): string | undefined {
+  const { key, guard, mode, column } = hop.attributes;
+  const isCondition = attribute === "guard=state" || attribute === "guard=version";
+  if (isCondition && (column === undefined || key === "caller")) return conditionColumn(hop);
   if (key === "caller") return undefined;
   const stated = mode === "add" ? [`guard=${guard}`, `key=${key}`] : [`guard=${guard}`];
   const meant = stated.find(needsColumn) ?? attribute;

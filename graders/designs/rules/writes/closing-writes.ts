@@ -1,6 +1,7 @@
 import type { Blueprint, Route } from "../../calculate/blueprint.ts";
 import { type Hop, isOneMessage } from "../../design/design.ts";
 import { commitTogether, goesOn } from "../../design/retry-keys.ts";
+import { changes, isConstant } from "../../design/own-values.ts";
 import { isInForce } from "../../task/editions/editions.ts";
 import { nameWords } from "../../text/names.ts";
 import { STATUS } from "./attribute-columns.ts";
@@ -22,7 +23,9 @@ export function closesRow({ edition }: Blueprint, { task, hops }: Route, hop: Ho
     if (state === "done" && isOneMessage(closing, hop)) return true;
     if (!isInForce({ sinceEdition: 4 }, edition)) return false;
     const testsStatus = nameWords(column ?? "status").some((word) => STATUS.test(word));
-    const changesStatus = testsStatus && state !== "pending" && mode !== "add";
+    const endsCondition = closing.condition?.some((it) => isConstant(it) && changes(closing, it));
+    const changesStatus =
+      (endsCondition === true || testsStatus) && state !== "pending" && mode !== "add";
     return changesStatus && closing.from === hop.from && commitTogether(closing, hop, writes);
   });
 }

@@ -56,18 +56,6 @@ export const neverRequeued: Doubt = ({ routes }, { task, hops }, write) => {
   return undefined;
 };
 
-/** A request that uses an expiring hold, but compares only the status, which is the same for the next holder. */
-export const uncheckedHolder: Doubt = (blueprint, { request, task, hops }, write) => {
-  const takers = (blueprint.task.claims ?? []).flatMap((it) => (it.lasts ? it.takenBy : []));
-  const isHeld = takers.some((it) => it.step === stepOf(write) && it.in !== request);
-  const status = stepTableOf(blueprint, write)?.roles.get("status")?.name;
-  if (!isHeld || status === undefined || task?.contested.includes(write.name) !== true) return;
-  const onHold = hops.filter(({ name }) => takers.some(({ step }) => step === `write ${name}`));
-  if (onHold.some(({ attributes }) => attributes.guard !== "state" || attributes.column !== status))
-    return;
-  return `a hold expires and another user takes the row of \`${write.name}\`, which a condition on \`${status}\` alone does not notice`;
-};
-
 /** A single writer that numbers the rows of a group, such as a chat, but is picked by another key than the group's. */
 export const splitSequence: Doubt = (blueprint, route, write) => {
   const key = ownerKey(blueprint, route, write);

@@ -22,6 +22,7 @@ import { reportedStep, lostWorkPhrase } from "../steps/reported-step.ts";
 import { isTooSlowToRecover, repairs } from "../../calculate/repair-steps.ts";
 import { type LostStep, weakLinks } from "./unawaited-writes.ts";
 import { crashHeadline } from "../headline.ts";
+import { isPassedOver } from "./unwritten-values.ts";
 
 export const DUAL_WRITE_MESSAGES = {
   "dual-write": defineMessage({
@@ -101,7 +102,8 @@ export function unlessRepaired(
   );
   if (states.includes("gaps") || isJournaled) return [];
   if (states.includes("pending")) {
-    const { state = last === first ? "pending" : undefined } = last.attributes;
+    const { state: stated = last === first ? "pending" : undefined } = last.attributes;
+    const state = isPassedOver(blueprint, last) ? "done" : stated;
     if (state === "pending" || first === effect) return [];
     const links = linksAfterClosing(route, first, last, effect);
     if (links !== undefined && (links.length === 0 || state !== undefined)) return links;

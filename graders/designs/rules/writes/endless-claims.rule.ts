@@ -16,6 +16,7 @@ import { isGuarded } from "../steps/guards.ts";
 import { hasShape, isAction } from "../steps/shapes.ts";
 import { isUnseen, whichStep } from "../which-step.ts";
 import { isDurableTimer, lostTimer } from "./claim-timers.ts";
+import { resetAdvice, unresetClaim, type UnresetValue } from "./unreset-values.ts";
 import { asSentence } from "../../text/phrases.ts";
 
 /** `ends` and `reason` are clauses from the task's definition. */
@@ -23,9 +24,10 @@ const MESSAGES = {
   "endless-claim": defineMessage({
     skill: "races",
     isOmission: true,
-    word: (p: { ends: string; reason: string }): Message => ({
+    word: (p: { ends: string; reason: string; unreset?: UnresetValue }): Message => ({
       what: `Nothing ${p.ends}, so ${p.reason}.`,
       hint: "Whatever a request takes must come back: by a later step, by a job that acts on it, or by a TTL.",
+      ...(p.unreset && resetAdvice(p.unreset)),
       lesson: "races",
     }),
     headline: (p) => ["What is taken never comes back", asSentence(p.reason)],
@@ -68,6 +70,12 @@ function endlessClaims(blueprint: Blueprint, route: Route): Finding[] {
   const findings: Finding[] = [];
   for (const claim of blueprint.task.claims ?? []) {
     if (claim.endsIn !== undefined && !isDrawn(blueprint.route(claim.endsIn))) continue;
+    const takings = blueprint.routes.flatMap((it) => takingsIn(blueprint, claim, it));
+    const unreset = unresetClaim(blueprint, claim, takings);
+    if (unreset.length > 0) {
+      findings.push(...unreset.filter(({ line }) => route.hops.some((it) => it.line === line)));
+      continue;
+    }
     const open = unreleasedClaim(blueprint, claim);
     if (open?.route !== route) continue;
     const { taking } = open;

@@ -11,9 +11,9 @@ import {
   valuesTestedBy,
 } from "../../design/own-values.ts";
 import type { ColumnValue } from "../../task/column-values.ts";
-import { isSameName } from "../../text/names.ts";
+import { isSameName, lastWord } from "../../text/names.ts";
 import { isTime } from "../tables/column-kinds.ts";
-import { type RowState, stateByWording } from "./value-wording.ts";
+import { type RowState, stateByWording } from "../../design/value-wording.ts";
 
 /** The steps of one request or job on one table. */
 type Steps = readonly Hop[];
@@ -33,7 +33,10 @@ export function rowStates(paths: readonly Path[]): Map<Hop, RowState> {
     for (const poll of path.hops.filter((hop) => isPoll(hop, path))) {
       const later = path.hops.slice(path.hops.indexOf(poll));
       const writes = later.filter((it) => it.verb === "write" && isSameTable(it, poll));
-      const constants = valuesTestedBy(poll).filter(isConstant);
+      const isFirstRead = path.hops.find(({ verb }) => verb === "read") === poll;
+      const constants = valuesTestedBy(poll).filter(
+        (entry) => isConstant(entry) && (isFirstRead || looksLikeStatus(entry)),
+      );
       const found = constants.map((entry) => stateOfSelected(entry, writes));
       const state = found.includes("pending") ? "pending" : commonState(found);
       if (state !== undefined) states.set(poll, state);
@@ -50,6 +53,15 @@ export function rowStates(paths: readonly Path[]): Map<Hop, RowState> {
     if (state !== undefined) states.set(write, state);
   }
   return states;
+}
+
+/** A job's later reads may only filter, as by `region = 'eu'`. */
+function looksLikeStatus(entry: ColumnValue): boolean {
+  return (
+    ["status", "state"].includes(lastWord(entry.column)) ||
+    ["false", "null"].includes(spellingOf(entry)) ||
+    stateByWording(entry) !== undefined
+  );
 }
 
 /** A job's rows are pending, unless their value says that they have ended and the job takes them no further. */

@@ -25,7 +25,7 @@ export function guardWithoutCondition(write: Hop, path: Path): "check" | "none" 
 
 function mayHaveOneWriter(write: Hop): boolean {
   const isRouted = ({ attributes, to }: Hop): boolean =>
-    (attributes.route ?? "any") !== "any" || to.shardKey !== "";
+    (attributes.route ?? "any") !== "any" || (to.shardKey !== "" && to !== write.to);
   return hasOneOwner(write.from) || ancestorsOf(write).some(isRouted);
 }
 

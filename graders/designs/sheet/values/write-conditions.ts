@@ -31,8 +31,7 @@ export interface Schema {
 export function conditionOf(write: Hop, schema: Schema): ColumnValue[] | undefined {
   const tested = valuesTestedBy(write);
   const uses = tested.map((entry) => useOf(entry, write, schema));
-  const condition = tested.filter((_, at) => uses[at] === "condition");
-  if (condition.length > 0) return condition;
+  if (uses.includes("condition")) return tested.filter((_, at) => uses[at] !== "key");
   const changed = valuesSetBy(write);
   if (tested.length === 0 || changed.length === 0 || "if" in write.attributes) return undefined;
   // The store refuses a second row with the same value in a unique column.

@@ -1,6 +1,6 @@
-import { spellingOf } from "../../design/own-values.ts";
-import type { ColumnValue } from "../../task/column-values.ts";
-import { wordsOf } from "../../text/words.ts";
+import { spellingOf } from "./own-values.ts";
+import type { ColumnValue } from "../task/column-values.ts";
+import { wordsOf } from "../text/words.ts";
 
 export type RowState = "pending" | "done" | "failed";
 

@@ -1,0 +1,63 @@
+import type { Blueprint, Route } from "../../calculate/blueprint.ts";
+import { isAlternative } from "../../design/branches.ts";
+import type { Hop } from "../../design/design.ts";
+import { changes, isConstant, valuesSetBy } from "../../design/own-values.ts";
+import { columnNamed } from "../../sheet/tables/match-columns.ts";
+import type { ColumnValue } from "../../task/column-values.ts";
+import type { Message } from "../../text/message.ts";
+import { isSameName, lastWord } from "../../text/names.ts";
+import { listText } from "../../text/phrases.ts";
+import { type Finding, gate } from "../check.ts";
+import { defineMessage } from "../rule.ts";
+import { isGuarded } from "../steps/guards.ts";
+import { stepTableOf } from "../tables/step-columns.ts";
+import { canLose } from "./rival-writes.ts";
+
+export const UNCHANGED_CONDITION_MESSAGES = {
+  "condition-unchanged": defineMessage({
+    skill: "races",
+    word: (p: { request: string; data: string; columns: readonly string[] }): Message => ({
+      what: `Your write to \`${p.data}\` tests ${listText(p.columns.map((it) => `\`${it}\``))}, but changes nothing that it tests.`,
+      why: "The condition still holds after the first of two racing writes, so the second succeeds too, and overwrites the first.",
+      hint: `Give \`${p.columns[0]}\` a new value in the same write, or test a column that the write changes.`,
+      lesson: "races",
+    }),
+    headline: (p) => [
+      "Two requests both win",
+      `The first write leaves \`${p.columns[0]}\` as it was.`,
+    ],
+    examples: [{ request: "reserve", data: "seats", columns: ["status"] }],
+  }),
+};
+
+/** Finds a racing write whose condition still holds after it, in a request with no other guard. */
+export function unchangedConditions(blueprint: Blueprint, route: Route): Finding[] {
+  const { request = "", task, hops } = route;
+  const guarded = hops.filter((it) => isGuarded(it) && it.branch !== "rare");
+  const effective = guarded.filter((it) => !leavesConditionTrue(blueprint, it));
+  const write = guarded.find(
+    (it) => task?.contested.includes(it.name) && effective.every((hop) => isAlternative(hop, it)),
+  );
+  if (write?.condition === undefined) return [];
+  const params = { request, data: write.name, columns: write.condition.map((it) => it.column) };
+  return [gate({ rule: "condition-unchanged", params }, write)];
+}
+
+/** Whether a write states its whole condition and its values, and a rival would pass the same condition after it. */
+export function leavesConditionTrue(blueprint: Blueprint, write: Hop): boolean {
+  const { condition = [], attributes } = write;
+  const { guard, key, column } = attributes;
+  const values = valuesSetBy(write);
+  if (condition.length === 0 || values.length === 0 || "if" in attributes) return false;
+  if ((guard !== "state" && guard !== "version") || !canLose(write)) return false;
+  const isInCondition = condition.some((it) => isSameName(it.column, column ?? it.column));
+  if (key === undefined && !isInCondition) return false;
+  const table = stepTableOf(blueprint, write)?.table;
+  if (table && values.some((it) => columnNamed(table, it.column)?.isUnique)) return false;
+  return condition.every((entry) => isSameForRivals(entry) && !changes(write, entry));
+}
+
+/** Rivals may differ in any other parameter, such as a lease's holder. The store changes an ETag by itself. */
+function isSameForRivals(entry: ColumnValue): boolean {
+  return isConstant(entry) || lastWord(entry.column) === "version";
+}

@@ -1,0 +1,93 @@
+import type { Blueprint } from "../../calculate/blueprint.ts";
+import type { Hop } from "../../design/design.ts";
+import {
+  contradicts,
+  entryFor,
+  isConstant,
+  isSameTable,
+  isSameValue,
+  valuesSetBy,
+  valuesTestedBy,
+} from "../../design/own-values.ts";
+import { secondsOf } from "../../task/attributes.ts";
+import type { ColumnValue } from "../../task/column-values.ts";
+import type { Claim } from "../../task/design-parts.ts";
+import type { Message } from "../../text/message.ts";
+import { type Finding, gate } from "../check.ts";
+import { isUnseen } from "../which-step.ts";
+
+/** A value that a claim leaves in its row for good. */
+export interface UnresetValue extends ColumnValue {
+  /** The value that the next request needs in that column. */
+  readonly wanted: string;
+}
+
+export function resetAdvice(unreset: UnresetValue): Pick<Message, "why" | "hint"> {
+  const { column, value, wanted } = unreset;
+  const effect = isConstant(unreset) ? `sets \`${column}\` to \`${value}\`` : `fills \`${column}\``;
+  return {
+    why: `This write ${effect}. The next request needs \`${wanted}\`, and no step then sets that.`,
+    hint: `Add a write that sets \`${column}\` back to \`${wanted}\` at that moment.`,
+  };
+}
+
+/**
+ * Finds a value that keeps the next request from taking a claim, and that no write can change.
+ * @param takings the writes that take the claim, in the order of their requests
+ */
+export function unresetClaim(
+  blueprint: Blueprint,
+  claim: Claim,
+  takings: readonly Hop[],
+): Finding[] {
+  const [first] = takings;
+  // A further condition, such as "or expired", may let the next request take a held row.
+  if (first === undefined || "if" in first.attributes) return [];
+  // A request's later writes to the row renew or end the claim.
+  const onRow = blueprint.routes.flatMap(
+    ({ hops }) => takings.find((it) => hops.includes(it) && isSameTable(it, first)) ?? [],
+  );
+  const taking = claim.endsIn === undefined ? first : (onRow.at(-1) ?? first);
+  const expires = (secondsOf(taking.attributes.ttl) ?? Infinity) < Infinity;
+  if (expires || isUnseen(blueprint, `${claim.id}Step`)) return [];
+  const writes = possibleResets(blueprint, claim, taking);
+  for (const wanted of first.condition ?? []) {
+    const value = entryFor(valuesSetBy(taking), wanted.column);
+    if (value === undefined || !differs(value, wanted)) continue;
+    const taken = onRow.flatMap(valuesSetBy).filter((it) => !isSameValue(it, wanted));
+    if (writes.some((write) => mayReset(write, value, taken))) continue;
+    const unreset = { ...value, wanted: wanted.value };
+    const params = { ends: claim.ends, reason: claim.why, unreset };
+    return [gate({ rule: "endless-claim", params }, taking)];
+  }
+  return [];
+}
+
+/** A parameter is never null, but may equal any other constant. */
+function differs(value: ColumnValue, wanted: ColumnValue): boolean {
+  return isConstant(value) ? contradicts([value], wanted) : wanted.value.toLowerCase() === "null";
+}
+
+/** The other writes to a claim's table. A holder who has gone makes no further request, so those do not end a hold. */
+function possibleResets({ routes }: Blueprint, { endsIn }: Claim, taking: Hop): Hop[] {
+  return routes.flatMap(({ task, hops }) => {
+    const isOtherRequest = task?.isInternal === false && !hops.includes(taking);
+    const runs = (hop: Hop): boolean =>
+      endsIn !== undefined || !isOtherRequest || !hop.isBeforeReply || "after" in hop.attributes;
+    return hops.filter(
+      (hop) => hop.verb === "write" && hop !== taking && isSameTable(hop, taking) && runs(hop),
+    );
+  });
+}
+
+/** Whether a write may change a row with this value to a value that no taker sets. A write without values may. */
+function mayReset(write: Hop, value: ColumnValue, taken: readonly ColumnValue[]): boolean {
+  const tested = entryFor(valuesTestedBy(write), value.column);
+  const next = entryFor(valuesSetBy(write), value.column);
+  const takes = next !== undefined && taken.some((it) => isSameValue(it, next));
+  // A job that hands an expired claim to the next holder has released it as well.
+  if (takes && "if" in write.attributes) return true;
+  if (tested !== undefined && differs(value, tested)) return false;
+  if (write.isDelete === true || !("set" in write.attributes)) return true;
+  return next !== undefined && (tested !== undefined || !takes);
+}

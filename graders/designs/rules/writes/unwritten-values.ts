@@ -1,0 +1,112 @@
+import type { Blueprint, Route } from "../../calculate/blueprint.ts";
+import { type Hop, stepOf } from "../../design/design.ts";
+import {
+  contradicts,
+  entryFor,
+  isPoll,
+  isSameTable,
+  isSameValue,
+  valuesSetBy,
+  valuesTestedBy,
+} from "../../design/own-values.ts";
+import { stateByWording } from "../../design/value-wording.ts";
+import type { ColumnValue } from "../../task/column-values.ts";
+import type { Message } from "../../text/message.ts";
+import { type Finding, gate } from "../check.ts";
+import { defineMessage } from "../rule.ts";
+
+export const UNWRITTEN_VALUE_MESSAGES = {
+  "job-selects-unwritten-value": defineMessage({
+    skill: "queues",
+    word: (p: ColumnValue & { box: string; data: string; written: string }): Message => ({
+      what: `The job on ${p.box} looks for rows of \`${p.data}\` whose \`${p.column}\` is \`${p.value}\`, but no step writes that value.`,
+      why: `New rows get \`${p.written}\`, so the job finds nothing, and their work stays undone.`,
+      hint: `Have the job look for \`${p.written}\`, or draw the write that sets \`${p.value}\`.`,
+      lesson: "atomicity",
+    }),
+    headline: (p) => [
+      "The job never finds a row",
+      `It looks for \`${p.value}\`, and new rows get \`${p.written}\`.`,
+    ],
+    examples: [
+      { box: "Reconciler", data: "payments", column: "status", value: "pending", written: "new" },
+    ],
+  }),
+};
+
+/** Finds a job that would finish a request's rows, but selects a value that no step gives them. */
+export function unwrittenValues(blueprint: Blueprint, job: Route): Finding[] {
+  for (const poll of job.hops.filter((hop) => isPoll(hop, job))) {
+    for (const entry of valuesTestedBy(poll)) {
+      const written = valueInstead(blueprint, job, poll, entry);
+      if (written === undefined) continue;
+      const params = { ...entry, box: poll.from.name, data: poll.name, written: written.value };
+      return [gate({ rule: "job-selects-unwritten-value", params }, poll)];
+    }
+  }
+  return [];
+}
+
+/** Whether jobs poll a write's table, and each of them selects other values than the write leaves. */
+export function isPassedOver({ routes }: Blueprint, write: Hop): boolean {
+  const jobs = routes.filter(({ task }) => task?.isInternal !== false);
+  const reads = jobs
+    .flatMap(({ hops }) => hops)
+    .filter((it) => it.verb === "read" && isSameTable(it, write));
+  const values = valuesSetBy(write);
+  const misses = (read: Hop): boolean => valuesTestedBy(read).some((it) => contradicts(values, it));
+  return reads.length > 0 && reads.every(misses);
+}
+
+/** The value that new rows have instead of the selected value, if the steps rule out every way to that value. */
+function valueInstead(
+  blueprint: Blueprint,
+  job: Route,
+  poll: Hop,
+  entry: ColumnValue,
+): ColumnValue | undefined {
+  const { routes, hops, sketched } = blueprint;
+  // Requests outside the design may cancel or delete rows.
+  if (stateByWording(entry) === "failed") return undefined;
+  if (blueprint.data(poll.name).writtenBy.some((id) => sketched.includes(id))) return undefined;
+  const selected = routes
+    .flatMap((route) => route.hops.filter((it) => isPoll(it, route) && isSameTable(it, poll)))
+    .flatMap(valuesTestedBy);
+  let written: ColumnValue | undefined;
+  for (const route of routes) {
+    for (const write of route.hops.filter((it) => it.verb === "write" && it.name === poll.name)) {
+      if (mayWrite(write, route, entry)) return undefined;
+      const value = entryFor(valuesSetBy(write), entry.column);
+      if (value === undefined || !mayInsert(write, route)) continue;
+      // If another job takes the new rows, this job may wait for a step that is not drawn.
+      const isTaken = selected.some((it) => isSameValue(it, value));
+      if (!isTaken && finishesRows(job, route, poll)) written = value;
+    }
+  }
+  return hops.some((it) => it.verb === "write" && isSameTable(it, poll)) ? written : undefined;
+}
+
+/** Whether a write may leave a value in its row. An insert that does not name the column gets the column's default. */
+function mayWrite(write: Hop, route: Route, entry: ColumnValue): boolean {
+  const values = valuesSetBy(write);
+  if (write.isDelete === true || contradicts(values, entry)) return false;
+  const isSilent = entryFor(values, entry.column) === undefined;
+  return !isSilent || values.length === 0 || mayInsert(write, route);
+}
+
+function mayInsert({ attributes, name }: Hop, { task }: Route): boolean {
+  const { mode, guard } = attributes;
+  if (mode !== undefined) return mode !== "update";
+  if ("where" in attributes || guard === "state" || guard === "version") return false;
+  return task !== undefined || name === "outbox" || "key" in attributes;
+}
+
+/** Whether a job does work that a request does or needs for its new rows, or polls an outbox. */
+function finishesRows(job: Route, { task, hops }: Route, poll: Hop): boolean {
+  if (poll.name === "outbox") return true;
+  const needed = [...(task?.mustFollow ?? []), ...hops.map(stepOf)];
+  const work = job.hops.filter(
+    (it) => ["write", "call"].includes(it.verb) && it.isDelete !== true && it.line > poll.line,
+  );
+  return work.some((it) => needed.includes(stepOf(it)));
+}
