@@ -2,10 +2,10 @@ import type { DesignNote } from "../design/design.ts";
 import { withEdits } from "../design/open-question.ts";
 import { challengesOf } from "../task/default-challenges.ts";
 import type { DesignTask } from "../task/design-parts.ts";
-import { findName } from "../text/names.ts";
-import { numberLines } from "../text/numbered-line.ts";
+import { type NumberedLine, numberLines } from "../text/numbered-line.ts";
+import { replaceSpans } from "../text/passage.ts";
+import { findNotes } from "./document/find-notes.ts";
 import type { DesignParts } from "./document/read-design-parts.ts";
-import { CHALLENGE_NOTE } from "./document/slots.ts";
 import { editAsLf } from "./edit/edit-lines.ts";
 
 /** What a sheet says about a challenge, besides the design. */
@@ -17,53 +17,47 @@ export interface ChallengeNotes {
   readonly withHelp?: true;
 }
 
-/** The start of a line that does not continue a note. */
-const NEW_BLOCK = /^\s*(?:$|[#|<]|[*-] )/;
-
 /** Reads a sheet's notes by the ID of their challenge, and reports the notes that it ignores. */
 export function readChallengeNotes(
-  { outside = [], questions }: DesignParts,
+  parts: DesignParts,
   task: DesignTask,
 ): { notes: Map<string, ChallengeNotes>; remarks: DesignNote[] } {
   const ids = challengesOf(task).map(({ id }) => id);
-  const lines = new Map([...outside, ...questions].map(({ line, text }) => [line, text.trim()]));
   const notes = new Map<string, ChallengeNotes>();
   const remarks: DesignNote[] = [];
-  for (const [line, text] of lines) {
-    const [, keyword, written = "", start = ""] = CHALLENGE_NOTE.exec(text) ?? [];
-    if (keyword === undefined) continue;
-    const kind = keyword.toLowerCase();
-    const id = findName(ids, written);
-    const words = [start, ...continuation(lines, line)].join(" ").trim();
+  for (const { line, kind, written, id, words } of findNotes(linesWithNotes(parts), ids)) {
     if (id === undefined)
       remarks.push({ line, rule: "challenge-unknown", params: { written, ids } });
     else if (kind === "help") notes.set(id, { ...notes.get(id), withHelp: true });
     else if (words === "")
       remarks.push({ line, rule: "challenge-note-empty", params: { start: `${kind} ${id}` } });
-    else notes.set(id, { ...notes.get(id), [kind === "explain" ? "explanation" : kind]: words });
+    else {
+      const field = kind === "explain" ? "explanation" : "dispute";
+      // A second note on a challenge continues the first.
+      const earlier = notes.get(id)?.[field] ?? "";
+      const joined = earlier.includes(words) ? earlier : `${earlier} ${words}`.trim();
+      notes.set(id, { ...notes.get(id), [field]: joined });
+    }
   }
   return { notes, remarks };
 }
 
 /** The first lines of a challenge's disputes and explanations. */
-export function noteLines(
-  { outside = [], questions }: DesignParts,
-  id: string,
-): DesignParts["questions"] {
-  return [...outside, ...questions].filter(({ text }) => {
-    const [, , written = "", words] = CHALLENGE_NOTE.exec(text.trim()) ?? [];
-    return words !== undefined && findName([id], written) !== undefined;
-  });
+export function noteLines(parts: DesignParts, id: string): NumberedLine[] {
+  const lines = linesWithNotes(parts);
+  const notes = findNotes(lines, [id]).filter((it) => it.id === id && it.words !== "");
+  return lines.filter(({ line }) => notes.some((it) => it.line === line));
 }
 
-/** The lines that an editor has wrapped below a note. */
-function continuation(lines: ReadonlyMap<number, string>, first: number): string[] {
-  const texts: string[] = [];
-  for (let line = first + 1; ; line += 1) {
-    const text = lines.get(line) ?? "";
-    if (NEW_BLOCK.test(text) || CHALLENGE_NOTE.test(text)) return texts;
-    texts.push(text);
-  }
+/** Notes may stand anywhere but in the table of boxes and the diagrams, whose readers report them. */
+function linesWithNotes({
+  outside = [],
+  quoted = [],
+  questions,
+  policy = [],
+}: DesignParts): NumberedLine[] {
+  const all = [...outside, ...quoted, ...questions, ...policy];
+  return [...new Map(all.map((it) => [it.line, it])).values()].toSorted((a, b) => a.line - b.line);
 }
 
 /** The sheet with a note as the last paragraph of its section "Challenges", which is added if it is missing. */
@@ -76,22 +70,33 @@ export function withChallengeNote(sheet: string, note: string): string {
   );
 }
 
-/** The sheet without a challenge's explanation or dispute. */
+/**
+ * The sheet without a challenge's explanation or dispute.
+ * @param ids the IDs of all challenges, whose notes may share a paragraph with this note
+ */
 export function withoutChallengeNote(
   sheet: string,
   kind: "explain" | "dispute",
   id: string,
+  ids: readonly string[],
 ): string {
-  const lines = new Map(numberLines(sheet, 1).map(({ line, text }) => [line, text.trim()]));
-  const removed: number[] = [];
-  for (const [line, text] of lines) {
-    const [, keyword = "", written = ""] = CHALLENGE_NOTE.exec(text) ?? [];
-    if (keyword.toLowerCase() !== kind || findName([id], written) === undefined) continue;
-    if (lines.get(line - 1) === "") removed.push(line - 1);
-    removed.push(line, ...continuation(lines, line).map((_, at) => line + 1 + at));
-  }
-  return withEdits(
-    sheet,
-    removed.map((line) => ({ line, text: "" })),
-  );
+  return editAsLf(sheet, (text) => {
+    const lines = numberLines(text, 1);
+    const notes = findNotes(lines, [id, ...ids]).filter((it) => it.kind === kind && it.id === id);
+    const edits = replaceSpans(
+      notes.flatMap(({ spans }) => spans),
+      "",
+    );
+    const isGone = (line: number): boolean =>
+      edits.some((it) => it.line === line && it.text === "");
+    const isBlank = (line: number): boolean => (lines[line - 1]?.text ?? "") === "";
+    // A paragraph that goes takes the blank line above it along.
+    const blanks = notes
+      .filter(
+        ({ line, spans }) => spans.every((it) => isGone(it.line)) && isBlank(line + spans.length),
+      )
+      .map(({ line }) => ({ line: line - 1, text: "" }))
+      .filter(({ line }) => line > 0 && isBlank(line));
+    return withEdits(text, [...edits, ...blanks]);
+  });
 }

@@ -7,13 +7,14 @@ import { findName } from "../text/names.ts";
 import type { DesignParts } from "./document/read-design-parts.ts";
 import { readTableLines } from "./drawing/read-boxes.ts";
 import { statementsIn } from "./drawing/read-statements.ts";
+import { misplacedText } from "./misplaced-text.ts";
 
 /** A heading, or the start of a paragraph that some release of kata has printed under Boxes. */
 const NO_ANSWER = /^(?:#+ |Write one box in each row|Each (?:box )?is sized to run)/;
 /** A piece of a policy, which is reported even in a heading or among the answers. */
 const POLICY = new RegExp(`^policy *:|\\b(?:${Object.keys(POLICY_ATTRIBUTES).join("|")}) *=`, "i");
-/** A step, a policy or a data line. */
-const NOTATION = /^[\s*-]*(?:\w[\w ]{0,60}--?(?:>>|\))[\w ]+:|policy\W+\w+ ?=|data\W+\S+ holds )/i;
+/** A data line that could not be parsed, which is reported among the answers too. */
+const DATA = /\bdata *:.{1,80}\bholds?\b/i;
 
 /** Reports each piece of the user's design text that the grader ignores. */
 export function ignoredText(
@@ -21,19 +22,17 @@ export function ignoredText(
   task: DesignTask,
   names: readonly OwnName[],
 ): DesignNote[] {
-  const { boxes, policy = [], outside = [] } = parts;
+  const { boxes, policy = [] } = parts;
   const { unread, data } = statementsIn(parts);
   const notes: DesignNote[] = [];
   const underBoxes = new Set([...boxes, ...policy].map(({ line }) => line));
   for (const { line, text } of unread)
-    if (POLICY.test(text) || (underBoxes.has(line) && !NO_ANSWER.test(text)))
+    if (POLICY.test(text) || DATA.test(text) || (underBoxes.has(line) && !NO_ANSWER.test(text)))
       notes.push({ line, rule: "text-ignored", params: { written: text } });
   for (const { line, row } of readTableLines(boxes))
     if (row?.box === "" && Object.values(row).some(Boolean))
       notes.push({ line, rule: "row-without-box" });
-  for (const { line, text } of outside)
-    if (NOTATION.test(text))
-      notes.push({ line, rule: "text-misplaced", params: { written: text.trim() } });
+  notes.push(...misplacedText(parts));
 
   const ids = [...Object.keys(task.data), OTHER_DATA];
   const used = names.map(({ name }) => name);

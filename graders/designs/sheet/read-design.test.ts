@@ -92,6 +92,7 @@ test.each([
   ["API->>DB: write rows\nDB--xAPI: refused", "step-is-lost-message"],
   ["API->>DB: write rows\nAPI-XWorker: lost", "step-is-lost-message"],
   ["API->>DB: write rows [] order #1; end of story; a -> b", "step-needs-escapes"],
+  ["API->>DB: write rows\nlink service->>DB: read rows", "step-starts-with-keyword"],
   ["API->>DB: write rows [] new (mode=add)", "step-inside-comment"],
   ["API->>DB: write rows [] new + write index", "step-inside-comment"],
 ])("%j gets a remark, and is computed", (put, remark) => {

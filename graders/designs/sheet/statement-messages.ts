@@ -93,6 +93,14 @@ export const STATEMENT_MESSAGES = {
     what: `kata ignored this answer, because "${written}" is not a question of the problem.`,
     action: inEveryFace("Tick the answer under its question."),
   }),
+  "answer-not-read": ({ written }: { written: string }): Message => ({
+    what: `kata ignored the answer "${written}" in this place.`,
+    action: inEveryFace("Tick the answer under its question."),
+  }),
+  "step-starts-with-keyword": ({ box, id }: { box: string; id: string }): Message => ({
+    what: `kata ignored this step, because "${box}" begins with a word that Mermaid reserves.`,
+    action: inEveryFace(`Write the box as \`${id}\`.`),
+  }),
   "step-needs-escapes": (): Message => ({
     what: "kata read this whole line, but Mermaid stops at `;` and `#`.",
     action: inEveryFace("To show the diagram in other tools, write them as `#59;` and `#35;`."),

@@ -150,6 +150,12 @@ test.each([
   expect(remarks).toMatchObject([{ rule: "text-ignored" }]);
 });
 
+test.each(["status: b", "<status>: b"])("the second answer %j is reported", (answer) => {
+  const { meaning, remarks } = read(`${BASE.trimEnd()} ${answer}\n`);
+  expect(meaning).toEqual(read(BASE).meaning);
+  expect(remarks).toMatchObject([{ rule: "answer-not-read", params: { written: "status: b" } }]);
+});
+
 test.each(["backoff= retries=3", "retries=3, backoff=\nSized for the peak"])(
   "the blank value in %j stays blank",
   (settings) => {

@@ -27,14 +27,15 @@ interface Props {
 
 /** Writes, changes or withdraws the user's explanation or dispute of a challenge. */
 export function NoteForm({ kind, challenge, draft, onDone }: Props): ReactElement {
-  const { sheet } = useWhiteboard();
+  const { sheet, run } = useWhiteboard();
+  const ids = (run?.report.design?.challenges ?? []).map(({ id }) => id);
   const saved = kind === "explain" ? challenge.explanation : challenge.dispute;
   const [typed, setTyped] = useState([saved, draft].filter(Boolean).join(" "));
   // A note is one line of Markdown, in which `<!--` would hide the rest of the sheet.
   const words = typed.replace(/\s+/g, " ").replaceAll("<!--", "<! --").trim();
   const write = (note: string): void => {
     sheet.edit((text) => {
-      const cleared = withoutChallengeNote(text, kind, challenge.id);
+      const cleared = withoutChallengeNote(text, kind, challenge.id, ids);
       return note === "" ? cleared : withChallengeNote(cleared, `${kind} ${challenge.id}: ${note}`);
     });
     onDone();

@@ -40,6 +40,6 @@ export const CHALLENGES = {
     what: `kata ignores this line, because \`${p.written}\` is not a challenge. The challenges are ${listText(p.ids)}.`,
   }),
   "challenge-note-empty": (p: { start: string }): Message => ({
-    what: `kata ignores this line, because it gives no reason. Write \`${p.start}: your reason\`.`,
+    what: `kata ignores this line, because no reason follows a colon. Write \`${p.start}: your reason\`.`,
   }),
 } satisfies Messages;

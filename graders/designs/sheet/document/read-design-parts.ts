@@ -14,6 +14,8 @@ export interface DesignParts {
   readonly policy?: readonly NumberedLine[];
   /** Text outside of the sections and blocks that are read. */
   readonly outside?: readonly NumberedLine[];
+  /** The code blocks outside of the sections that are read, and the text under "Design". They may hold examples. */
+  readonly quoted?: readonly NumberedLine[];
   /** Line numbers of rows, steps and ticks that are too long to read. If there are any, the design is not graded. */
   readonly overlong?: readonly number[];
   /** The lines to read as kata 0.7.0 did. Only a verdict sets this. */
@@ -66,11 +68,17 @@ export function readDesignParts(blocks: readonly Block[]): { design: DesignParts
     policy,
     ...(overlong.length > 0 && { overlong }),
   };
-  const read = new Set([...designLines(design), ...blocksOf("design")].map(({ line }) => line));
+  const read = new Set(designLines(design).map(({ line }) => line));
+  const underDesign = new Set(blocksOf("design").filter(({ kind }) => kind === "text"));
   const outside = blocks
     .filter(({ kind, line }) => kind === "text" && !read.has(line))
+    .filter((block) => !underDesign.has(block))
     .flatMap(linesOf);
-  return { design: { ...design, outside }, rest };
+  const unreadFences = blocks.filter(
+    (it) => it.kind === "fence" && !linesOf(it).some(({ line }) => read.has(line)),
+  );
+  const quoted = [...underDesign, ...unreadFences].flatMap(linesOf);
+  return { design: { ...design, outside, quoted }, rest };
 }
 
 /** All non-blank lines of a design. */

@@ -1,4 +1,5 @@
-import { CHALLENGE_NOTE, sectionOf, SLOT_IDS, SLOT_MARKER, type SlotId } from "./slots.ts";
+import { startsWithNote } from "./find-notes.ts";
+import { sectionOf, SLOT_IDS, SLOT_MARKER, type SlotId } from "./slots.ts";
 import { type Block, blockText, tidyMarks } from "./split-blocks.ts";
 import type { Report } from "./worksheet-problem.ts";
 
@@ -78,7 +79,7 @@ function readSlot(id: SlotId, section: Section, report: Report): WorksheetSlot {
   const [first] = typed;
   if (first === undefined) return { id, line: fences[0]?.line ?? section.line, body: "" };
   // Notes on challenges may end the worksheet, below its last slot.
-  if (!CHALLENGE_NOTE.test(blockText(first)))
+  if (!startsWithNote(blockText(first)))
     report(first.line, { rule: "slot-outside-fence", params: { slot: id } }, "warning");
   return { id, ...joined(id, typed) };
 }

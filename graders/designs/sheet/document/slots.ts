@@ -128,6 +128,3 @@ export function writeFrontMatter({
     "---",
   ].join("\n");
 }
-
-/** `explain <id>: text`, `dispute <id>: reason` or `help <id>`. */
-export const CHALLENGE_NOTE: RegExp = /^[\s*-]*(explain|dispute|help) +`?([\w-]+)`? *(?::(.*))?$/i;

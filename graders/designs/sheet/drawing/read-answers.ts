@@ -68,3 +68,23 @@ export function readWrappedAnswers(
   }
   return answers;
 }
+
+/** `status: c` with any Markdown or brackets around the question, and nothing after the letter but punctuation or another answer. */
+const TYPED_ANYWHERE = /\b(\w{1,60})[ >]*: *<?([a-fz])(?= *(?:[,;.>•¶]|<?\w+>? *:))/gi;
+
+/** Reports the typed answers that do not count: in another section, in brackets, or after another answer to their question. */
+export function unreadAnswers(
+  lines: readonly NumberedLine[],
+  ids: readonly string[],
+  answers: Design["answers"],
+): DesignNote[] {
+  const passage = new Passage(lines);
+  const remarks: DesignNote[] = [];
+  for (const { 1: label = "", 2: letter = "", index } of passage.text.matchAll(TYPED_ANYWHERE)) {
+    const id = ids.find((it) => it.toLowerCase() === label.toLowerCase());
+    if (id === undefined || answers.get(id)?.letters.includes(letter.toLowerCase())) continue;
+    const params = { written: `${id}: ${letter}` };
+    remarks.push({ line: passage.lineAt(index), rule: "answer-not-read", params });
+  }
+  return remarks;
+}

@@ -1,4 +1,5 @@
 import { MAX_COUNT } from "../../../model/input-limits.ts";
+import { participantId } from "../../../model/participant-id.ts";
 import type { DesignNote } from "../../design/design.ts";
 import type { Diagnostic } from "../../text/diagnostic.ts";
 import { memoized } from "../../text/memoized.ts";
@@ -125,6 +126,15 @@ class SequenceReader {
     const note = NOTE.exec(text)?.[1];
     if (note !== undefined) this.#readNote(plain(note));
     else if (!IGNORED.test(text)) this.#readMessage(text, line);
+    else this.#reportHiddenStep(text, line);
+  }
+
+  /** Reports a step that is taken for a directive, such as `link service->>DB: read links`. */
+  #reportHiddenStep(text: string, line: number): void {
+    const box = /^([^:]+?)\s*-{1,2}(?:>>|\))[^:]+:/.exec(text)?.[1];
+    if (box === undefined) return;
+    const params = { box, id: participantId(box) };
+    this.#remarks.push({ line, rule: "step-starts-with-keyword", params });
   }
 
   close(): void {

@@ -10,7 +10,7 @@ import { readBoard } from "../../../designs/sheet/edit/read-board.ts";
 import { BOX_KINDS } from "../../../designs/task/capacities.ts";
 import { printPolicy } from "../../../designs/task/policy-attributes.ts";
 import { openEntry, stepInQuestion } from "../challenges/open-entry.ts";
-import { ownDesign } from "../own-design.ts";
+import { type OwnDesign, ownDesign } from "../own-design.ts";
 import { sentences } from "../probes/spoken-words.ts";
 import type { Session } from "../session.ts";
 import type { SheetView } from "../sheet-view.ts";
@@ -45,7 +45,7 @@ export function readChange(
   const { item } = open;
   const [, head = "", rest = line] = /^([^:]+):\s*(.+)/.exec(line) ?? [];
   if (/^explain$/i.test(head) && open.entry !== undefined)
-    return explained(design.text, open.entry, rest);
+    return explained(design, open.entry, rest);
   if (/^policy$/i.test(head)) return withSettings(design.text, rest);
   if (/^as drawn$/i.test(line) && item?.kind === "choose" && item.confirmation !== undefined)
     return {
@@ -65,10 +65,15 @@ function withUnit(typed: string, item: OpenItem | undefined): string {
   return unit !== undefined && /^\d+$/.test(typed) ? `${typed} ${unit}` : typed;
 }
 
-function explained(sheet: string, entry: AgendaEntry, words: string): DesignChange {
+function explained(design: OwnDesign, entry: AgendaEntry, words: string): DesignChange {
   if (entry.challenge === undefined) return { reading: "Only a challenge takes an explanation." };
   const text = withChallengeNote(
-    withoutChallengeNote(sheet, "explain", entry.id),
+    withoutChallengeNote(
+      design.text,
+      "explain",
+      entry.id,
+      design.agenda.map(({ id }) => id),
+    ),
     `explain ${entry.id}: ${words}`,
   );
   return {
