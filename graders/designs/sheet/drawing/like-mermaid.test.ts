@@ -8,6 +8,7 @@ import { PACKAGE_ROOT } from "../../../files/package-root.ts";
 import type { DesignNote } from "../../design/design.ts";
 import { numberLines } from "../../text/numbered-line.ts";
 import { readSequences } from "./read-sequence.ts";
+import { escapeForMermaid } from "./step-label.ts";
 
 interface Statement {
   kind: string;
@@ -137,6 +138,8 @@ test("every diagram of our own is one that Mermaid draws", () => {
     (file) => readFileSync(file, "utf8").match(/^sequenceDiagram\n[^`]+/gm) ?? [],
   );
   expect(diagrams.length).toBeGreaterThan(17);
-  for (const text of diagrams)
+  for (const text of diagrams) {
     expect(ours(text), text).toEqual({ messages: theirs(text), problems: [] });
+    expect(escapeForMermaid(text)).toBe(text);
+  }
 });
