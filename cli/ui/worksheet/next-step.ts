@@ -6,6 +6,7 @@ import {
   type WorksheetReport,
 } from "../../../graders/designs/index.ts";
 import { challengeSection } from "./challenge-lines.ts";
+import { faultLine } from "./fault-line.ts";
 import type { ReportLine } from "./report-line.ts";
 import type { ReportSection, SectionId } from "./report-sections.ts";
 import { toDoLine } from "./review-lines.ts";
@@ -45,6 +46,7 @@ export function withNextStep(
       details: details.filter(({ id }) => WRITTEN_PARTS.has(id) || id === unread.section),
       summary: [
         { id: "toDo", title: "Next step", lines: [{ mark: "warning", text: unread.text }] },
+        ...decidedSections(report),
       ],
     };
   const moved = new Set<ReportLine>();
@@ -81,6 +83,22 @@ export function withNextStep(
       { id: "later", title: "After that", lines: isUntouched ? [] : later.flat() },
     ],
   };
+}
+
+/** The challenges and their failures, if the unread lines leave any challenge decided. */
+function decidedSections(report: WorksheetReport): ReportSection[] {
+  const { challenges = [], checks = [] } = report.design ?? {};
+  if (!challenges.some(({ state }) => state === "passed" || state === "failed")) return [];
+  const lines: ReportLine[] = [];
+  for (const finding of checks.flatMap(({ faults }) => faults)) {
+    const title = challenges.find(({ id }) => id === finding.challenge)?.title;
+    if (title !== undefined && finding.isQuestion !== true)
+      lines.push({ ...faultLine(finding, "terminal"), title });
+  }
+  return [
+    challengeSection(report),
+    { id: "later", title: "Failures that no unread line can fix", lines },
+  ];
 }
 
 /** Whether a line of the details states this to-do in full. */

@@ -29,6 +29,11 @@ export function topicOfCheck(check: string): Topic | undefined {
   return rules.find(({ checks = {} }) => family in checks)?.topic;
 }
 
+/** The topic of the rule that has a finding. */
+export function topicOfFinding(id: string): Topic | undefined {
+  return rules.find(({ messages }) => id in messages)?.topic;
+}
+
 /** The skill that a finding shows to be lacking, if any. */
 export function skillOfFinding(id: string): Skill | undefined {
   return RULE_MESSAGES[id]?.skill;

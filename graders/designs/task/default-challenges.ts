@@ -1,6 +1,7 @@
 import type { Challenge } from "./challenge.ts";
 import { coreOf } from "./core-parts.ts";
 import type { DesignTask } from "./design-parts.ts";
+import type { Topic } from "./topics.ts";
 
 interface DefaultChallenge extends Omit<Challenge, "requests" | "promises"> {
   /** Whether a request poses this challenge. Without it, every request does. */
@@ -125,6 +126,12 @@ const DEFAULTS: readonly DefaultChallenge[] = [
     lesson: "failover",
   },
 ];
+
+/** Whether a task's definition says that a request has to deal with a topic, such as races on contested data. */
+export function posesTopic(task: DesignTask, request: string, topic: Topic | undefined): boolean {
+  const challenge = DEFAULTS.find(({ covers }) => covers[0]?.findings.includes(topic ?? ""));
+  return challenge?.isPosedBy?.(task, request) === true;
+}
 
 /** The task's own challenges, or else the general challenges that its requests pose. */
 export function challengesOf(task: DesignTask): readonly Challenge[] {

@@ -20,6 +20,7 @@ const STATES: Readonly<Record<ChallengeState, { label: string; mark: ReactNode }
 const SHORT_REASONS: Readonly<Record<string, string>> = {
   "challenge-left-out": "optional, left out",
   "challenge-waits-for-requests": "waits until your requests work",
+  "challenge-waits-for-line": "waits for a step that kata cannot read",
   "challenge-waits-for-answer": "waits for another answer",
   "challenge-waits-for-peak": "waits until the peak load fits",
   "challenge-waits-for-incident": "fails an optional incident",

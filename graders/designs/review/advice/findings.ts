@@ -27,16 +27,20 @@ export function findingsOf(
 ): ReportedFinding[] {
   const { blueprint } = calculation;
   const names = design.boxes.map(({ name }) => name).toSorted((a, b) => b.length - a.length);
-  const isUndrawn = (id: string, { line }: Finding): boolean =>
+  const isUndrawn = (id: string, { line, isQuestion }: Finding): boolean =>
     blueprint.routes.some(
       (route) =>
         id === `request.${route.request}` &&
-        (route.openLine !== undefined ||
-          (line === route.line && (route.hops.length === 0 || route.missingSteps.length > 0))),
+        (route.openLine === undefined
+          ? line === route.line && (route.hops.length === 0 || route.missingSteps.length > 0)
+          : isQuestion === true),
     );
   const rank = ({ isGate, isQuestion = false, check }: ReportedFinding): number =>
     (isGate ? 0 : 4) + (isQuestion ? 2 : 0) + (CAUSES.test(check) ? 0 : 1);
-  return [...design.checks, ...(design.isComputed ? [] : earlyChecks(format, design, calculation))]
+  // The steps end at an open line, so early checks would miss the steps that follow.
+  const isCut = blueprint.routes.some(({ openLine }) => openLine !== undefined);
+  const early = design.isComputed || isCut ? [] : earlyChecks(format, design, calculation);
+  return [...design.checks, ...early]
     .filter(({ id }) => id !== "exact")
     .flatMap(({ id, label, part, faults }) =>
       faults

@@ -10,6 +10,9 @@ export const CHALLENGES = {
   "challenge-waits-for-requests": (): Message => ({
     what: "kata runs this once your requests work.",
   }),
+  "challenge-waits-for-line": (p: { lines: readonly number[] }): Message => ({
+    what: `kata runs this once it can read ${p.lines.length === 1 ? "line" : "lines"} ${listText(p.lines.map(String))}.`,
+  }),
   "challenge-waits-for-answer": (): Message => ({
     what: "kata runs this once you have answered an earlier question.",
   }),

@@ -10,7 +10,7 @@ export const EDITIONS = {
   }),
   "words-not-counted": (p: { words: string; edition: number; hasFindings: boolean }): Message => ({
     what: `Edition ${p.edition} of the rules does not count “${p.words}”, because earlier versions of kata ignored these words. ${
-      p.hasFindings ? "If they counted, kata would report:" : "They would cost points."
+      p.hasFindings ? "They would cause what follows." : "They would cost points."
     }`,
   }),
   "newer-edition": (p: { edition: number; points: number; reached: boolean }): Message => ({

@@ -154,6 +154,6 @@ function withRuling(check: Check, overruled: Overruled): Check {
   return { ...check, lostWeight: check.weight, faults: [...check.faults, rejection] };
 }
 
-function missedGatesOf(checks: readonly Check[]): string[] {
+export function missedGatesOf(checks: readonly Check[]): string[] {
   return checks.filter(({ faults }) => faults.some(({ isGate }) => isGate)).map(({ id }) => id);
 }

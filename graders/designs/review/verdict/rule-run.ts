@@ -1,3 +1,4 @@
+import type { Route } from "../../calculate/blueprint.ts";
 import type { Calculation } from "../../calculate/calculation.ts";
 import {
   checkCapacity,
@@ -9,6 +10,7 @@ import {
 import { type Check, distinct } from "../../rules/check.ts";
 import type { Worksheet } from "../../sheet/document/parse-worksheet.ts";
 import { isPartial } from "./blueprint-for.ts";
+import { lineScopes } from "../challenges/line-scope.ts";
 import { calculateOurs } from "./our-design.ts";
 import type { Subject } from "./subject.ts";
 
@@ -19,6 +21,8 @@ export class RuleRun {
   readonly paths: readonly Check[];
   readonly #subject: Subject;
   readonly #sheet: Worksheet;
+  /** The requests and jobs that have a placeholder for an open line. */
+  readonly #open: readonly Route[];
   #ofPart: Check[] | undefined;
   #ofDesign: Check[] | undefined;
   #ofSheet: Check[] | undefined;
@@ -26,7 +30,14 @@ export class RuleRun {
   constructor(subject: Subject, sheet: Worksheet, calculation: Calculation) {
     const { blueprint } = calculation;
     this.calculation = calculation;
-    this.paths = blueprint.design.problems.length > 0 ? [] : checkSteps(blueprint);
+    // What a request with a placeholder lacks may be in the open line, and must not stop the rules.
+    this.#open = lineScopes(blueprint, sheet.design).flatMap(({ routes }) => routes);
+    const paths = blueprint.design.problems.length > 0 ? [] : checkSteps(blueprint);
+    this.paths = paths.map((check) =>
+      this.#open.some(({ request }) => check.id === `request.${request}`)
+        ? { ...check, faults: [] }
+        : check,
+    );
     this.#subject = subject;
     this.#sheet = sheet;
   }
@@ -37,7 +48,7 @@ export class RuleRun {
     if (design.problems.length > 0 || this.#hasUnconfirmed()) return false;
     // A walk-through shows what a faulty request costs, so there it is enough that no step is missing.
     if (isPartial(this.#sheet))
-      return routes.every(({ missingSteps }) => missingSteps.length === 0);
+      return routes.every((it) => it.missingSteps.length === 0 || this.#open.includes(it));
     const { format } = this.#subject;
     return paths.every((it) => format.canGoOn(it) || !it.faults.some(({ isGate }) => isGate));
   }

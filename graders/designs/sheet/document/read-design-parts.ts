@@ -20,6 +20,14 @@ export interface DesignParts {
   readonly overlong?: readonly number[];
   /** The lines to read as kata 0.7.0 did. Only a verdict sets this. */
   readonly asReleased?: ReadonlySet<number>;
+  /** The unreadable lines that a verdict has replaced by placeholders, to judge the rest of the design. */
+  readonly placeholders?: readonly Placeholder[];
+}
+
+export interface Placeholder {
+  readonly line: number;
+  /** What the line leaves unknown: a step's attributes, the whole step between two boxes, or when a block runs. */
+  readonly unknown: "attributes" | "step" | "block";
 }
 
 export const NO_DESIGN: DesignParts = { boxes: [], requests: [], jobs: [], questions: [] };

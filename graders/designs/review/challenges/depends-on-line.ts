@@ -1,0 +1,145 @@
+import type { Blueprint, Route } from "../../calculate/blueprint.ts";
+import { type Hop, isDurableWrite } from "../../design/design.ts";
+import type { Finding } from "../../rules/check.ts";
+import { topicOfCheck, topicOfFinding } from "../../rules/look-up.ts";
+import type { Challenge, Coverage } from "../../task/challenge.ts";
+import { posesTopic } from "../../task/default-challenges.ts";
+import { type Topic, TOPICS } from "../../task/topics.ts";
+import { isBackground, type LineScope, reachesData } from "./line-scope.ts";
+
+/** Whether some reading of an open line could remove a failure: the line is in the steps that fail, or changes their data or their load. */
+export function mayFix(
+  blueprint: Blueprint,
+  challenge: Challenge,
+  { line, box, topic }: Finding,
+  scope: LineScope,
+): boolean {
+  const atLine = blueprint.routes.filter(
+    (route) => route.line === line || route.hops.some((hop) => hop.line === line),
+  );
+  const routes = atLine.length > 0 ? atLine : blueprint.routes;
+  if (routes.some((route) => scope.routes.includes(route))) return true;
+  if (scope.hops.some(({ to }) => to.name === box)) return true;
+  // Another request or a job may finish or repair what these steps leave behind.
+  const shares = (hop: Hop): boolean =>
+    reachesData(hop) && scope.hops.some(({ to }) => to === hop.to);
+  return hopsOf([...routes, ...routesOf(blueprint, challenge)]).some(
+    (hop) => affects(scope, hop, topic) || (hop.verb !== "read" && shares(hop)),
+  );
+}
+
+/**
+ * Whether some reading of an open line could add a finding to a challenge: the line is among the challenge's steps,
+ * changes their data or their load, or is itself subject to a rule that the challenge covers.
+ */
+export function mayBreak(blueprint: Blueprint, challenge: Challenge, scope: LineScope): boolean {
+  const own = routesOf(blueprint, challenge);
+  if (own.some((route) => scope.routes.includes(route))) return true;
+  const hops = hopsOf(own);
+  for (const coverage of challenge.covers)
+    for (const name of coverage.findings) {
+      const topic = topicOf(name);
+      if (hops.some((hop) => affects(scope, hop, topic))) return true;
+      // A known flaw belongs to one request, which is among the challenge's own.
+      if (name.startsWith("flaw.") || !selects(blueprint, coverage, scope)) continue;
+      if (scope.routes.some((route) => isSubjectTo(blueprint, route, topic))) return true;
+    }
+  return false;
+}
+
+/** The requests that a challenge is about. */
+function routesOf({ routes }: Blueprint, { requests, covers }: Challenge): Route[] {
+  const names = (request: string, coverage: Coverage): boolean =>
+    coverage.in?.includes(request) === true ||
+    coverage.findings.some((name) => name.startsWith(`flaw.${request}.`));
+  return routes.filter(
+    ({ request = "job" }) => requests.includes(request) || covers.some((it) => names(request, it)),
+  );
+}
+
+/** The topic of a name in a challenge's coverage: a topic itself, a check or a finding. */
+function topicOf(name: string): Topic | undefined {
+  return TOPICS.find((it) => it === name) ?? topicOfCheck(name) ?? topicOfFinding(name);
+}
+
+/** Whether an open line can change what the rules on a topic find at a step of another request. */
+function affects({ routes, hops, stores }: LineScope, hop: Hop, topic: Topic | undefined): boolean {
+  const atSameBox = hops.filter(({ to }) => to === hop.to && to.kind !== "client");
+  const changesData =
+    stores.includes(hop.to) ||
+    atSameBox.some((it) => it.verb !== "read" && reachesData(it) && it.name === hop.name);
+  switch (topic) {
+    case "load":
+    case "hotKey":
+    case "failover":
+    case "cost":
+      return atSameBox.length > 0;
+    case "race":
+    case "ids":
+      return changesData && hop.verb !== "read";
+    case "schema":
+      return changesData && hop.to.capacity.isDurable === true;
+    case "retry":
+      return changesData && routes.some(isBackground);
+    default:
+      return changesData || (atSameBox.some(reachesData) && routes.some(isBackground));
+  }
+}
+
+/** Whether a coverage would select a finding at the open line, if it had the right name. */
+function selects({ hops }: Blueprint, coverage: Coverage, scope: LineScope): boolean {
+  if (coverage.in !== undefined) return false;
+  const stored = hops.filter(({ to }) => scope.stores.includes(to)).map(({ name }) => name);
+  const data = [...stored, ...scope.routes.flatMap(dataOf)];
+  return coverage.data?.some((name) => data.includes(name)) ?? true;
+}
+
+/** Whether the rules on a topic apply to a request or a job. */
+function isSubjectTo(blueprint: Blueprint, route: Route, topic: Topic | undefined): boolean {
+  const { request, hops } = route;
+  if (request !== undefined && posesTopic(blueprint.task, request, topic)) return true;
+  switch (topic) {
+    case "load":
+    case "failover":
+    case "cost":
+      return true;
+    case "hotKey":
+      return false;
+    case "race":
+    case "ids":
+      return request === undefined;
+    case "schema":
+      return hops.some(({ to }) => to.capacity.isDurable === true);
+    case "retry":
+      return (
+        isBackground(route) ||
+        hops.some(({ verb, to }) => verb === "deliver" || to.kind === "external")
+      );
+    case "freshness":
+      return (
+        request === undefined ||
+        dataOf(route).some((name) => blueprint.data(name).fresh !== undefined) ||
+        hops.some((hop) => reachesData(hop) && hop.to.capacity.isDurable !== true)
+      );
+    default:
+      return (
+        request === undefined ||
+        hops.some(isDurableWrite) ||
+        neededSteps(route).some((step) => !step.startsWith("read "))
+      );
+  }
+}
+
+/** The data that a route uses, or that its request needs. */
+function dataOf(route: Route): string[] {
+  const needed = neededSteps(route).map((step) => step.split(" ")[1] ?? "");
+  return [...route.hops.map(({ name }) => name), ...needed];
+}
+
+function neededSteps({ task }: Route): string[] {
+  return (task?.ways ?? []).flatMap((way) => Object.keys(way));
+}
+
+function hopsOf(routes: readonly Route[]): Hop[] {
+  return routes.flatMap(({ hops }) => hops);
+}

@@ -1,0 +1,48 @@
+import type { Design } from "../../design/design.ts";
+import type { Worksheet } from "../../sheet/document/parse-worksheet.ts";
+import { NO_DESIGN, type Placeholder } from "../../sheet/document/read-design-parts.ts";
+import type { NumberedLine } from "../../text/numbered-line.ts";
+import { calculateSheet } from "./calculate-sheet.ts";
+import { diagramLine, openLinesIn, withDiagramLines } from "./open-lines.ts";
+import type { Subject } from "./subject.ts";
+
+const ARROW = /^[^:]*[-–—][>)x][^:]*:/;
+const ATTRIBUTES = /\[[^[\]]*\]/g;
+const BLOCK_START = /^\s*(?:loop|opt|alt|else|par|and|critical|option|break)\b/;
+
+/**
+ * A sheet in which each open line says as little as it can: a step loses its attributes or becomes a plain call, and a
+ * block loses its label. Undefined if any step may depend on a line, such as a box's row or a step with unknown boxes.
+ */
+export function withPlaceholders(subject: Subject, sheet: Worksheet): Worksheet | undefined {
+  const { design } = calculateSheet(subject, sheet).blueprint;
+  const placeholders: (Placeholder & NumberedLine)[] = [];
+  for (const line of openLinesIn(subject, sheet)) {
+    const source = diagramLine(sheet, line);
+    const replaced = source && placeholderFor(source, design);
+    if (replaced === undefined) return undefined;
+    placeholders.push({ line, ...replaced });
+  }
+  const { design: parts = NO_DESIGN } = withDiagramLines(sheet, placeholders);
+  return { ...sheet, design: { ...parts, placeholders } };
+}
+
+function placeholderFor(
+  { line, text }: NumberedLine,
+  { problems, proposals }: Design,
+): { text: string; unknown: Placeholder["unknown"] } | undefined {
+  const asked = proposals.find(({ kind, lines }) => kind === "proposal" && lines.includes(line));
+  const own = problems.filter((it) => it.line === line);
+  if (asked === undefined && own.every(({ rule }) => rule.startsWith("attribute-")))
+    return { text: text.replaceAll(ATTRIBUTES, "[]"), unknown: "attributes" };
+  // Several statements in one line may reach any box.
+  if (asked?.rule === "confirm-escapes") return undefined;
+  if (own.some(({ rule }) => !rule.startsWith("attribute-"))) return undefined;
+  // A dotted arrow that answers no call stays open whatever its label, so it needs another arrow.
+  const redrawn = asked?.rule === "confirm-arrow" ? asked.choices[0]?.edits[0]?.text : undefined;
+  const [arrow] = ARROW.exec(redrawn ?? text) ?? [];
+  const [block] = BLOCK_START.exec(text) ?? [];
+  if (asked?.rule === "confirm-block" || arrow === undefined)
+    return block === undefined ? undefined : { text: `${block} []`, unknown: "block" };
+  return { text: `${arrow} []`, unknown: "step" };
+}
