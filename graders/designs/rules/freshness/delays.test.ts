@@ -22,7 +22,7 @@ describe("a deadline", () => {
     step.replace(/\]|$/, (end) => (end === "" ? ` [after=${after}]` : `, after=${after}]`)),
   ];
   const DELIVER = "Kafka-)Fan-out: deliver [ack=after]";
-  const WRITE = "Fan-out->>Feed cache: write feeds [celebrity=pull]";
+  const WRITE = "Fan-out->>Feed cache: write feeds [except=largest]";
   const READ = "Fan-out->>Follows DB: read follows";
   const reading = (after: string): [string, string] => [`${READ} []`, `${READ} [after=${after}]`];
 
