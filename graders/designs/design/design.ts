@@ -166,6 +166,8 @@ export interface Design {
   readonly proposals: readonly OpenQuestion[];
   /** The lines with words that are read now, and that kata 0.7.0 dropped. Empty in an edition in which such words count. */
   readonly newlyRead?: readonly { readonly line: number; readonly words: string }[];
+  /** The words of each step that change nothing. */
+  readonly ignoredWords?: readonly { readonly line: number; readonly words: readonly string[] }[];
   readonly problems: readonly DesignNote[];
   readonly remarks: readonly DesignNote[];
 }

@@ -15,7 +15,7 @@ import { nameWords } from "../text/names.ts";
 
 /** How the name of a request's own idempotency key begins, unlike `payment_idempotency_key` in a table of trips. */
 const KEY_WORD = /^(?:idem|dedup|nonce|once|req|client|retry)/;
-const CACHE_DIRECTIVE = /no-store|no-cache|max-age=(\d+)(?=$|, |[;)}"])/im;
+export const CACHE_DIRECTIVE: RegExp = /no-store|no-cache|max-age=(\d+)(?=$|, |[;)}"])/im;
 const ABOUT_CACHING = /(?<!no-)cach(?!e-control)|max-age(?!=0)|\b(?:expires|keeps?|kept|ttl)\b/i;
 
 /** An attribute of a step that another part of the sheet states, with the words that do so. */

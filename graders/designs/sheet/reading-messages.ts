@@ -194,8 +194,15 @@ export const READING = {
   "steps-read-as-miss": (p: { box: string }): Message => ({
     what: `kata assumes that the steps up to the write to ${p.box} run only if this read misses.`,
   }),
-  "phrase-suggested": (p: { phrases: readonly string[] }): Message => ({
-    what: `kata reads only exact phrases. Did you mean \`${p.phrases.join("` or `")}\`?`,
+  "phrase-suggested": (p: { phrases: readonly string[]; words?: string }): Message => ({
+    what: [
+      p.words === undefined
+        ? "kata does not guess."
+        : `kata cannot tell what “${p.words}” means here, so in this worksheet's edition it does not count.`,
+      ...(p.phrases.length > 0
+        ? [`Did you mean \`${p.phrases.join("` or `")}\`?`]
+        : ["If it is only a comment, put `//` before it."]),
+    ].join(" "),
   }),
   "phrase-not-read": (p: { notation: string }): Message => ({
     what: `In this worksheet's edition, the label of this arrow is a comment. To make it count, write \`${p.notation}\`.`,

@@ -1,7 +1,7 @@
 import type { Route } from "../../calculate/blueprint.ts";
 import type { Calculation } from "../../calculate/calculation.ts";
 import { type Hop, isDurableWrite, isLocal, rootOf, stepOf } from "../../design/design.ts";
-import { techniqueOf } from "../../sheet/drawing/print-phrase.ts";
+import { techniqueOf } from "../../sheet/phrases/take-clauses.ts";
 import { type Technique, TECHNIQUES } from "./technique-table.ts";
 
 /** A technique, and a step that uses it. */

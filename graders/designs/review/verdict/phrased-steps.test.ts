@@ -3,7 +3,7 @@ import { PACKAGE_ROOT } from "../../../files/package-root.ts";
 import { editedSheet } from "../../../fixtures/design-sheet.ts";
 import { messageIn } from "../../sheet/drawing/step-label.ts";
 import { printPhrases } from "../../sheet/drawing/print-phrase.ts";
-import { readPhrases } from "../../sheet/phrases/read-phrase.ts";
+
 import { findSystems } from "../../task/find-systems.ts";
 import type { NumberedLine } from "../../text/numbered-line.ts";
 import { blueprintFor } from "./blueprint-for.ts";

@@ -1,17 +1,34 @@
 import type { Hop } from "../../design/design.ts";
 import { durationSeconds } from "../../quantity/units.ts";
+import { memoized } from "../../text/memoized.ts";
+import { phraseAt } from "../reader/match-phrase.ts";
+import { tokenize } from "../reader/tokenize.ts";
 import type { Timer } from "./call-chain.ts";
 import type { Frame } from "./read-sequence.ts";
 
 const LABELS = ["miss", "hit", "failure", "timeout", "rarely"];
 
+/** A label that is wholly a phrase for when steps run, such as "on a cache miss", as its keyword. */
+const exactLabel = memoized((words): string => {
+  if (/^(?:on )?(?:an? )?(?:cache )?hit$/.test(words)) return "hit";
+  const tokens = tokenize(words);
+  const phrase = phraseAt(tokens, 0, "read");
+  const [[name, value = ""] = []] = phrase?.end === tokens.length ? phrase.pairs : [];
+  if (name === "miss") return name;
+  if (name === "every") return `every ${value}`;
+  // kata 0.7.0 asked about each of these labels, but ran the steps under "on 5xx" for every request.
+  return name === "branch" && LABELS.includes(value) && !words.includes("5xx") ? value : words;
+});
+
 /** A branch's keyword label, such as "miss". Empty for `[]`, and undefined for free text. */
 export function labelOf({ keyword, label, firstLabel, branch }: Frame): string | undefined {
   const [words, first] = [label, firstLabel].map((text) =>
-    text
-      .replace(/\[\].*/, "")
-      .trim()
-      .toLowerCase(),
+    exactLabel(
+      text
+        .replace(/\[\].*/, "")
+        .trim()
+        .toLowerCase(),
+    ),
   );
   if (keyword === "par") return "";
   if (keyword === "break") return "failure";

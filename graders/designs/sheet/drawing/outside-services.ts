@@ -1,7 +1,9 @@
 import type { Box, Hop } from "../../design/design.ts";
 import type { Assignment } from "../../task/assignment.ts";
+import type { DesignTask } from "../../task/design-parts.ts";
 import { isInForce } from "../../task/editions/editions.ts";
 import { defaultProviderIn, providersIn } from "../../task/providers.ts";
+import { includesName } from "../../text/names.ts";
 import type { TypedStep } from "./typed-steps.ts";
 
 /* Reads what an external box does from its name. */
@@ -23,6 +25,26 @@ export function withCallee(step: TypedStep, to: Box, { task, edition }: Assignme
   const offered = SERVICES.filter((it) => it.test(namesOf(to)));
   const isOther = wanted !== undefined && offered.length > 0 && !offered.includes(wanted);
   return isOther && providersIn(task).size === 1 ? { ...step, name: "other" } : step;
+}
+
+/** What follows `call` for an external box, if its name leaves no doubt: a provider's ID, `other`, or "" for a bare `call`. */
+export function providerOf(box: Box, task: DesignTask): string | undefined {
+  const providers = [...providersIn(task)];
+  const offered = SERVICES.filter((it) => it.test(namesOf(box)));
+  const named = providers.filter(([id]) => id !== "provider" && includesName(namesOf(box), id));
+  const alike = providers.filter(
+    ([, { label = "" }]) =>
+      offered.some((it) => it.test(label)) || (label !== "" && includesName(label, box.name)),
+  );
+  const [[id] = [], second] = named.length > 0 ? named : alike;
+  if (id !== undefined && second === undefined)
+    return providers.length === 1 || id === "provider" ? "" : id;
+  const areAllKnown = providers.every(([, { label = "" }]) =>
+    SERVICES.some((it) => it.test(label)),
+  );
+  return providers.length === 0 || (id === undefined && offered.length > 0 && areAllKnown)
+    ? "other"
+    : undefined;
 }
 
 /** Adds the push that follows from a call to a push provider, in a request that draws no push. */

@@ -7,7 +7,8 @@ import { POLICY_ATTRIBUTES } from "../../task/policy-attributes.ts";
 import { parseMessage, printMessage, withAttribute } from "./step-label.ts";
 import { findPhrases } from "../phrases/find-phrases.ts";
 import { PHRASES, SLOT } from "../phrases/phrase-table.ts";
-import { phraseWith, stepPhrase, techniqueOf } from "./print-phrase.ts";
+import { phraseWith, stepPhrase } from "./print-phrase.ts";
+import { techniqueOf } from "../phrases/take-clauses.ts";
 
 const FILLERS: Record<string, string> = {
   column: "held_by",

@@ -11,7 +11,7 @@ import type { NumberedLine } from "../../text/numbered-line.ts";
 import type { DesignParts } from "../document/read-design-parts.ts";
 import { isTableRow, type Notes } from "./read-boxes.ts";
 import { type PolicyStatement, readStatements, statementsIn } from "./read-statements.ts";
-import { readPairs } from "./step-label.ts";
+import { readPairs } from "../reader/brackets.ts";
 
 /** Whether a line is a policy, and nothing else. */
 export function isPolicyLine(text: string): boolean {

@@ -49,7 +49,12 @@ export class StepTracer extends CallChain<Hop> {
     } else if (parent === undefined && from !== this.origin) this.#addUncalled(call, steps);
     else {
       const outboxOf = operation === "relay" ? this.outbox() : undefined;
-      this.#link(call, steps, { parent, isHandOff: arrow !== "solid", outboxOf });
+      this.#link(call, steps, {
+        parent,
+        isHandOff: arrow !== "solid",
+        outboxOf,
+        isLater: call.isAfterReply === true,
+      });
     }
   }
 

@@ -2,23 +2,11 @@ import type { Attributes } from "../../task/attributes.ts";
 import type { DesignTask } from "../../task/design-parts.ts";
 import { DATA_NAME } from "../../text/data-name.ts";
 import { findName, isSameName } from "../../text/names.ts";
-import { withPlainVerb, WRITE_STEP } from "../phrases/read-phrase.ts";
-import type { Call } from "./call.ts";
-import type { ParsedMessage } from "./step-label.ts";
+import { WRITE_STEP, WRITE_VERBS } from "../phrases/phrase-table.ts";
+import { type Arrow, needsOperation, operationsAt } from "../reader/arrow.ts";
+import { isAccess, type Operation } from "../reader/verb-table.ts";
+import type { MessagePart, ParsedMessage } from "./step-label.ts";
 import { defaultProviderIn, providersIn } from "../../task/providers.ts";
-
-type Operation =
-  | "read"
-  | "write"
-  | "delete"
-  | "send"
-  | "deliver"
-  | "ack"
-  | "relay"
-  | "call"
-  | "hold"
-  | "push"
-  | "work";
 
 export interface TypedStep {
   /** Undefined for a plain call. */
@@ -29,39 +17,10 @@ export interface TypedStep {
   readonly attributes: Attributes;
 }
 
-type Arrow = Pick<Call, "from" | "to">;
-
 const STEP = new RegExp(`^([a-z]+)(?: +(${DATA_NAME}))?$`, "u");
 const BARE_NAME = new RegExp(`^${DATA_NAME}$`, "u");
-const ACCESSES: readonly Operation[] = ["read", "write", "delete"];
-
-export function isAccess(word: string | undefined): boolean {
-  return ACCESSES.some((it) => it === word);
-}
-
-/** What a message between two boxes can do, likeliest first. */
-export function operationsAt({ from, to }: Arrow): readonly Operation[] {
-  const [caller, target] = [from.capacity.role, to.capacity.role];
-  const work: Operation[] = target === "logic" ? ["work"] : [];
-  if (from === to) return target === "logic" || target === "proxy" ? [...work, ...ACCESSES] : [];
-  if (to.kind === "client") return from.kind === "client" ? [] : ["push"];
-  if (to.kind === "external") return from.kind === "client" ? ["call", "hold"] : ["call"];
-  if (target === "store" || to.kind === "cdn")
-    return [...ACCESSES, to.kind === "cache" ? "send" : "relay"];
-  if (caller === "store") return [from.kind === "cache" ? "deliver" : "relay", ...work];
-  if (target === "broker") return ["send", "deliver", "ack", "relay"];
-  return [caller === "broker" ? "deliver" : "hold", ...work];
-}
-
-/** Whether a message between these boxes must name a typed operation. Other messages may be free text. */
-export function needsOperation({ from, to }: Arrow): boolean {
-  if (from === to) return operationsAt({ from, to }).length > 0;
-  const isServer = ["logic", "proxy"].includes(to.capacity.role) && to.kind !== "cdn";
-  return to.kind !== "client" && (!isServer || from.capacity.role === "store");
-}
-
 /** Whether the words are a call that names the arrow's own target: `call Stripe`. */
-export function callsTarget({ to }: Arrow, words: string): boolean {
+function callsTarget({ to }: Arrow, words: string): boolean {
   return words.startsWith("call ") && isSameName(words.slice("call ".length), to.name);
 }
 
@@ -116,6 +75,14 @@ export function typedSteps(
   // Reject a message that is only partly typed, instead of silently dropping its other parts.
   if (steps.length > 0 || (needsOperation(arrow) && !isNothing)) return undefined;
   return [{ operation: undefined, name: "", part: parts.length - 1, attributes: all }];
+}
+
+/** Turns `upsert links` into `write links` with a mode. An update leaves room for a more exact mode. */
+function withPlainVerb({ words, pairs = [] }: MessagePart): MessagePart {
+  const [verb = "", data] = words.split(" ");
+  const mode = WRITE_VERBS.get(verb.toLowerCase()) ?? "";
+  const isStated = new Map(pairs).has("mode");
+  return { words: `write ${data}`, pairs: isStated ? pairs : [["mode", mode], ...pairs] };
 }
 
 function takesName(operation: Operation, name: string, task: DesignTask): boolean {

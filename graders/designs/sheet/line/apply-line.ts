@@ -1,8 +1,10 @@
 import { findName } from "../../text/names.ts";
 import { guessKind } from "../drawing/guess-kind.ts";
-import { takeClauses } from "../drawing/print-phrase.ts";
+import { takeClauses } from "../phrases/take-clauses.ts";
 import { parseMessage, printMessage } from "../drawing/step-label.ts";
-import { isAccess, needsOperation, operationsAt, typedSteps } from "../drawing/typed-steps.ts";
+import { isAccess } from "../reader/verb-table.ts";
+import { needsOperation, operationsAt } from "../reader/arrow.ts";
+import { typedSteps } from "../drawing/typed-steps.ts";
 import { rowsIn } from "../edit/board-contents.ts";
 import { isStore } from "../edit/box-roles.ts";
 import { addBox, nameProblem } from "../edit/edit-boxes.ts";
@@ -20,7 +22,8 @@ import { boxNamed, placeStep, reachCaller, targetsOf } from "./place-step.ts";
 import { readLine, type TypedLine } from "./read-line.ts";
 import { dataAt } from "./read-operation.ts";
 import { lineOf, type LinePlace, printLine } from "./step-line.ts";
-import { setTiming, TIMING, timingOf } from "./timing.ts";
+import { setTiming, timingOf } from "./timing.ts";
+import { TIMING } from "../phrases/timing-phrases.ts";
 
 /** Why a line cannot be applied, or what it changes besides its step. */
 export interface LineNote {

@@ -1,7 +1,7 @@
 import { attributeOf } from "../../task/further-attributes.ts";
 import { findName, includesName, normalizeName } from "../../text/names.ts";
 import { wordsOf } from "../../text/words.ts";
-import { isAccess } from "../drawing/typed-steps.ts";
+import { isAccess } from "../reader/verb-table.ts";
 import { isLogic } from "../edit/box-roles.ts";
 import { readBoard } from "../edit/read-board.ts";
 import { findPhrases, NEGATION, stemsOf } from "../phrases/find-phrases.ts";
@@ -12,7 +12,7 @@ import { targetsOf } from "./place-step.ts";
 import { ARROW, readLine, tidyLine, type TypedLine, withoutReasons } from "./read-line.ts";
 import { dataAt, verbFor } from "./read-operation.ts";
 import { lineOf, type LinePlace, PLACEHOLDER, printLine } from "./step-line.ts";
-import { TIMING } from "./timing.ts";
+import { TIMING } from "../phrases/timing-phrases.ts";
 
 interface Completion {
   readonly label: string;

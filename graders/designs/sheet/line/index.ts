@@ -1,6 +1,6 @@
 /* A step as one line of text: printing, completing and applying it. */
 
-export { takeClauses } from "../drawing/print-phrase.ts";
+export { takeClauses } from "../phrases/take-clauses.ts";
 export { type AppliedLine } from "./apply-line.ts";
 export { completeLine } from "./complete-line.ts";
 export { commentOnLine, translateLine } from "./translate-line.ts";

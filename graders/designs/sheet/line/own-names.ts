@@ -1,6 +1,6 @@
 import { findName, singular } from "../../text/names.ts";
 import { readSignatures } from "../api/read-signatures.ts";
-import { isAccess } from "../drawing/typed-steps.ts";
+import { isAccess } from "../reader/verb-table.ts";
 import { fenceBody } from "../edit/edit-lines.ts";
 import { type OperationText, operationText, withOperationText } from "../edit/edit-operation.ts";
 import { findTable, tablesIn, writeTable } from "../edit/edit-tables.ts";

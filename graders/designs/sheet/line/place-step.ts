@@ -1,6 +1,6 @@
 import type { Box } from "../../design/design.ts";
 import { findName } from "../../text/names.ts";
-import { isAccess } from "../drawing/typed-steps.ts";
+import { isAccess } from "../reader/verb-table.ts";
 import { rowsIn } from "../edit/board-contents.ts";
 import { isBroker, isClient, isLogic, isStore } from "../edit/box-roles.ts";
 import { addStep, changeStep } from "../edit/edit-steps.ts";

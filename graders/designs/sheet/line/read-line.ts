@@ -1,14 +1,14 @@
 import { normalizeCell, SPELLED_NUMBER } from "../../quantity/normalize-cell.ts";
 import { findName } from "../../text/names.ts";
 import { attributeProblem } from "../drawing/attribute-problem.ts";
-import { readPairs } from "../drawing/step-label.ts";
-import { isAccess } from "../drawing/typed-steps.ts";
+import { readPairs } from "../reader/brackets.ts";
+import { isAccess } from "../reader/verb-table.ts";
 import { findBox, readBoard } from "../edit/read-board.ts";
 import { type Phrase, PHRASES } from "../phrases/phrase-table.ts";
 import { leadingPhrase } from "../phrases/read-phrase.ts";
 import { dataAt, readOperation } from "./read-operation.ts";
 import { lineOf, type LinePart, type LinePlace, type StepLine } from "./step-line.ts";
-import { TIMING } from "./timing.ts";
+import { TIMING } from "../phrases/timing-phrases.ts";
 
 /** What a user has typed for a step. */
 export interface TypedLine extends StepLine {

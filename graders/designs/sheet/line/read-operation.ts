@@ -1,14 +1,14 @@
 import { dataName } from "../../text/data-name.ts";
 import { isFiller } from "../../text/filler-words.ts";
 import { findName } from "../../text/names.ts";
-import { isAccess } from "../drawing/typed-steps.ts";
+import { isAccess } from "../reader/verb-table.ts";
 import { rowsIn } from "../edit/board-contents.ts";
 import { readBoard } from "../edit/read-board.ts";
 import { findPhrases } from "../phrases/find-phrases.ts";
 import { leadingPhrase } from "../phrases/read-phrase.ts";
 import { PHRASES, WRITE_VERBS } from "../phrases/phrase-table.ts";
 import { lineOf, type LinePart, type LinePlace } from "./step-line.ts";
-import { TIMING } from "./timing.ts";
+import { TIMING } from "../phrases/timing-phrases.ts";
 
 /** Each operation, followed by other words for it. */
 const VERBS = [

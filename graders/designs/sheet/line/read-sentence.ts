@@ -1,6 +1,6 @@
 import type { Box } from "../../design/design.ts";
 import { findName, singular } from "../../text/names.ts";
-import { isAccess } from "../drawing/typed-steps.ts";
+import { isAccess } from "../reader/verb-table.ts";
 import { isBroker, isClient, isStore } from "../edit/box-roles.ts";
 import { readBoard } from "../edit/read-board.ts";
 import { dataAt, verbFor } from "./read-operation.ts";

@@ -1,14 +1,15 @@
 import type { DesignTask } from "../../task/design-parts.ts";
 import type { Edition } from "../../task/editions/edition.ts";
 import type { System } from "../../task/system.ts";
-import { takeClauses } from "../drawing/print-phrase.ts";
+import { takeClauses } from "../phrases/take-clauses.ts";
 import { parseMessage } from "../drawing/step-label.ts";
 import { typedSteps } from "../drawing/typed-steps.ts";
 import { isBroker, isClient } from "../edit/box-roles.ts";
 import type { Dialect } from "../edit/dialect.ts";
 import { type Diagram, findBox, readBoard, type Step } from "../edit/read-board.ts";
 import { WRITE_VERBS } from "../phrases/phrase-table.ts";
-import { TIMING, timingOf } from "./timing.ts";
+import { TIMING } from "../phrases/timing-phrases.ts";
+import { timingOf } from "./timing.ts";
 
 /** Where a line is typed. */
 export interface LinePlace {

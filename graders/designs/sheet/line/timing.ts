@@ -2,28 +2,10 @@ import { durationSeconds } from "../../quantity/units.ts";
 import type { Dialect } from "../edit/dialect.ts";
 import { changeStep } from "../edit/edit-steps.ts";
 import type { Diagram, Step } from "../edit/read-board.ts";
-import { type Phrase, phrasesIn } from "../phrases/phrase-table.ts";
+import { TIMING } from "../phrases/timing-phrases.ts";
 import { replyBefore, setReplyFirst } from "../trace/edit-calls.ts";
 import { branchOf, setBranch, setMiss, setTimer } from "../trace/edit-frames.ts";
 import { isBesidePrevious, repeatOf, setRepeat, toggleParallel } from "../trace/wrap-steps.ts";
-
-/** The label of a block whose fan-out leaves out celebrities. */
-export const SKIPS_BIGGEST = "[] except for the biggest accounts";
-
-/** The phrases for when a step runs. A sheet stores them as arrows, blocks and replies instead of attributes. */
-export const TIMING: readonly Phrase[] = phrasesIn(
-  `without waiting | async=yes | asynchronous call | async, asynchronously, fire and forget, background, non-blocking, don't block
-  after the reply | replied=yes | | reply first, respond first, after responding, after the response, 202, background, hot path, critical path, request path
-  only on a miss | miss=yes | cache-aside | miss, read-through, not in cache, if not cached, when not cached
-  in parallel | parallel=yes | | concurrently
-  every {duration} | every={duration} | | poll, cron, interval, schedule, periodically, repeat, loop
-  sometimes | branch=[] sometimes
-  except for the biggest accounts | branch=${SKIPS_BIGGEST} | hybrid fan-out
-  rarely | branch=rarely
-  after a failure | branch=failure | | on error, compensate
-  after a timeout | branch=timeout`,
-  "read write delete send deliver ack relay call hold push work",
-);
 
 export function timingOf(diagram: Diagram, step: Step, dialect: Dialect): Map<string, string> {
   const seconds =

@@ -1,3 +1,5 @@
+import { DATA_NAME } from "../../text/data-name.ts";
+
 /** A fixed wording that can follow a step's operation, such as "only if {column} is unchanged". */
 export interface Phrase {
   readonly text: string;
@@ -137,6 +139,15 @@ const TABLE = {
     and retry on failure | fail=retry | | retry
     with a fallback | fail=fallback | graceful degradation | fallback, fall back, degrade, serve stale, fail over
     with a hedged request | fail=hedge | hedged request | hedge`,
+  "write delete send call": `
+    and stop on a duplicate | onConflict=stop | | return early, stop there
+    and go on after a duplicate | onConflict=continue | | continue anyway
+    and stop if no row changed | onConflict=stop
+    and go on if no row changed | onConflict=continue`,
+  "read write delete send deliver call push work": `
+    after {duration} | after={duration} | delay | delayed, timer, wait, later
+    except for the largest accounts | except=largest | hybrid fan-out | celebrity, celebrities
+    for every account | except=none | | including celebrities`,
 };
 
 export const PHRASES: readonly Phrase[] = Object.entries(TABLE).flatMap(([verbs, rows]) =>
@@ -178,8 +189,17 @@ export const WRITE_VERBS: ReadonlyMap<string, string> = new Map([
   ["increment", "add"],
 ]);
 
+/** A write whose verb states its mode, such as `upsert links`. Captures the data. */
+export const WRITE_STEP: RegExp = new RegExp(
+  `^(?:${[...WRITE_VERBS.keys()].join("|")}) (${DATA_NAME})$`,
+  "iu",
+);
+
 function phraseIn(row: string, verbs: readonly string[]): Phrase {
   const [text = "", stored = "", technique, terms] = row.split("|").map((cell) => cell.trim());
-  const pairs = stored.split(", ").map((pair) => pair.split("=") as [string, string]);
+  const pairs = stored
+    .split(", ")
+    .filter(Boolean)
+    .map((pair) => pair.split("=") as [string, string]);
   return { text, pairs, verbs, technique: technique || undefined, terms: terms?.split(", ") ?? [] };
 }

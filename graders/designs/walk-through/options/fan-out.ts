@@ -6,7 +6,7 @@ import { type Diagram, diagramNow, readBoard } from "../../sheet/edit/read-board
 import { queueSteps } from "../../sheet/line/reroute.ts";
 import type { LinePlace } from "../../sheet/line/step-line.ts";
 import { callsIn, type TracedCall } from "../../sheet/trace/calls.ts";
-import { SKIPS_BIGGEST } from "../../sheet/line/timing.ts";
+import { SKIPS_BIGGEST } from "../../sheet/phrases/timing-phrases.ts";
 import { setBranch } from "../../sheet/trace/edit-frames.ts";
 import type { StepOption } from "./rank-options.ts";
 

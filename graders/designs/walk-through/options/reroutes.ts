@@ -1,4 +1,5 @@
-import { isAccess, operationsAt } from "../../sheet/drawing/typed-steps.ts";
+import { isAccess } from "../../sheet/reader/verb-table.ts";
+import { operationsAt } from "../../sheet/reader/arrow.ts";
 import { rowsIn } from "../../sheet/edit/board-contents.ts";
 import { isBroker, isClient, isLogic, isStore } from "../../sheet/edit/box-roles.ts";
 import { addBox, freeName } from "../../sheet/edit/edit-boxes.ts";

@@ -5,7 +5,7 @@ import { ARROW, readLine } from "../../sheet/line/read-line.ts";
 import { dataAt } from "../../sheet/line/read-operation.ts";
 import { slotNames } from "../../sheet/line/own-names.ts";
 import { lineOf, type LinePlace, PLACEHOLDER, printLine } from "../../sheet/line/step-line.ts";
-import { SKIPS_BIGGEST, TIMING } from "../../sheet/line/timing.ts";
+import { SKIPS_BIGGEST, TIMING } from "../../sheet/phrases/timing-phrases.ts";
 import { translateLine } from "../../sheet/line/translate-line.ts";
 import { clausesOf, findPhrases } from "../../sheet/phrases/find-phrases.ts";
 import { type Phrase, PHRASES, SLOT } from "../../sheet/phrases/phrase-table.ts";

@@ -1,10 +1,18 @@
 import type { Message, Messages } from "../../../text/message.ts";
+import { doubtText } from "../../reader/doubt-text.ts";
+import type { Doubt } from "../../reader/reading.ts";
 
 /** Questions that ask the user to confirm what an ambiguous line means. */
 export const PROPOSALS = {
-  "confirm-step": (p: { from: string; to: string; text: string }): Message => ({
+  "confirm-step": (p: {
+    from: string;
+    to: string;
+    text: string;
+    about?: Doubt["about"];
+    words?: string;
+  }): Message => ({
     where: `${p.from} → ${p.to}`,
-    what: `This step says "${p.text}". What does it do?`,
+    what: doubtText({ about: p.about ?? "operation", words: p.words ?? p.text }, p.to),
   }),
   "confirm-block": (p: { label: string }): Message => ({
     what: `When do the steps under "${p.label}" run?`,

@@ -3,27 +3,10 @@ import type { Diagnostic } from "../../../text/diagnostic.ts";
 import type { NumberedLine } from "../../../text/numbered-line.ts";
 import type { Call } from "../call.ts";
 import type { Frame } from "../read-sequence.ts";
-import {
-  type ParsedMessage,
-  parseMessage,
-  parseNotation,
-  printMessage,
-  withMessage,
-} from "../step-label.ts";
-import { attributesInText, type Tables } from "./attributes-in-text.ts";
-import { guessBatch } from "./guess-steps.ts";
+import type { Doubt } from "../../reader/reading.ts";
+import type { OfferedReading } from "../../reader/change-reading.ts";
+import { escapeForMermaid, withLabel } from "../step-label.ts";
 
-const MEANINGS: Readonly<Record<string, string>> = {
-  "": "a plain call, which reads and writes no data",
-  call: "calls the external provider that the problem names",
-  "call other": "calls some other external service",
-  "read other": "data that the problem does not list",
-  "write other": "data that the problem does not list",
-  "delete other": "data that the problem does not list",
-  deliver: "takes a message from the queue",
-  relay: "passes on committed changes: an outbox or a change stream",
-  hold: "keeps the connection open",
-};
 const LABELS = {
   miss: "only if the cache did not have the data",
   hit: "only if the cache had the data",
@@ -61,26 +44,19 @@ export class Proposals {
       this.#byLine.set(line, { ...question, kind, lines: [line], choices });
   }
 
-  /** Asks which typed step free text means. Each choice keeps the text and its brackets. With `tables`, it keeps its phrases too. */
+  /** Asks about the words that keep a step from having one reading. A reading can turn the line into several. */
   addStep(
-    call: Call,
-    steps: readonly string[],
-    { isPhrase }: ParsedMessage,
-    tables?: Tables,
+    { line, from, to, text }: Call,
+    { about, words }: Pick<Doubt, "about" | "words">,
+    readings: readonly OfferedReading[],
   ): void {
-    const parse = isPhrase ? parseMessage : parseNotation;
-    const { line, from, to, text } = call;
-    const [guess = ""] = steps;
-    const timer = guessBatch(call, guess.split(" ")[0]);
-    const batched = timer && `${guess} in batches ${timer}`;
     this.add(
       line,
-      { rule: "confirm-step", params: { from: from.name, to: to.name, text } },
-      (batched ? [batched, ...steps] : steps).map((step) => [step, MEANINGS[step] ?? ""]),
+      { rule: "confirm-step", params: { from: from.name, to: to.name, text, about, words } },
+      readings.map(({ answer, meaning }) => [answer, meaning]),
       (source, answer) => {
-        if (answer !== batched) return withStep(source, answer, parse, tables);
-        const [indent] = /^\s*/.exec(source) ?? [""];
-        return `${indent}loop ${timer}\n  ${withStep(source, guess, parse, tables)}\n${indent}end`;
+        const { labels = [] } = readings.find((it) => it.answer === answer) ?? {};
+        return labels.map((label) => withLabel(source, escapeForMermaid(label))).join("\n");
       },
     );
   }
@@ -130,29 +106,4 @@ export class Proposals {
       },
     );
   }
-}
-
-/** A line with this typed step in front of its English. */
-function withStep(line: string, step: string, parse: typeof parseMessage, tables?: Tables): string {
-  const change = ({ parts, comment }: ParsedMessage): ParsedMessage => {
-    if (step === "")
-      return { parts: [{ words: "", pairs: [] }], comment: printMessage({ parts, comment }) };
-    const english = parts.map(({ words }) => words).join(" + ");
-    const isPrefix =
-      english.startsWith(step) && /^(?:$|[ ,:](?!\+))/.test(english.slice(step.length));
-    const kept = isPrefix
-      ? english.slice(step.length).replace(/^[,:]/, "")
-      : english.replace(/^\+.*/, "($&)");
-    const typed = step.split(" + ").map((words, at, all) => {
-      const own = all.length === parts.length ? parts.slice(at, at + 1) : at === 0 ? parts : [];
-      const written = own.flatMap((it) => it.pairs ?? []);
-      const naming = parts.find((it) => it.words.split(" ")[1] === words.split(" ")[1]);
-      const origin = all.length === parts.length ? own[0] : (naming ?? own[0]);
-      const stated = tables && attributesInText(origin?.words ?? "", words, tables);
-      const pairs = stated ? [...new Map([...stated, ...written])] : written;
-      return { words, pairs: pairs.length > 0 ? pairs : undefined };
-    });
-    return { parts: typed, comment: `${kept} ${comment}`.trim() };
-  };
-  return withMessage(line, change, parse);
 }

@@ -1,0 +1,32 @@
+import type { DesignNote } from "../../design/design.ts";
+import { phraseAt } from "../reader/match-phrase.ts";
+import type { Reading } from "../reader/reading.ts";
+import { tidyText, tokenize } from "../reader/tokenize.ts";
+import type { Call } from "./call.ts";
+
+const NOTATION = /\+ (?:read|write|delete) \w+|\[\w+[=:][^[\]]*\]|\(\w+=[^()]*\)/;
+const BATCHES = /(?<!not )\b(?:in batches|batched|buffered)\b/i;
+
+/** Remarks on a comment that looks as if it were meant to count: a further step, attributes, or a batch. */
+export function commentRemarks(call: Call, { comment, parts }: Reading): DesignNote[] {
+  const { line, from, frames } = call;
+  const remarks: DesignNote[] = [];
+  const [written] = NOTATION.exec(comment) ?? [];
+  if (written !== undefined && !parts.some(({ verb, data }) => `+ ${verb} ${data}` === written))
+    remarks.push({ line, rule: "step-inside-comment", params: { written } });
+  const isRepeated = from.kind === "client" || frames.some(({ keyword }) => keyword === "loop");
+  const timer =
+    isRepeated || !["write", "send"].includes(parts[0]?.verb ?? "") ? undefined : timerIn(comment);
+  if (timer !== undefined) remarks.push({ line, rule: "batch-inside-comment", params: { timer } });
+  return remarks;
+}
+
+function timerIn(comment: string): string | undefined {
+  const tokens = tokenize(tidyText(comment));
+  for (const at of tokens.keys()) {
+    const period = new Map(phraseAt(tokens, at, "write")?.pairs).get("every");
+    if (period !== undefined && ["every", "onc"].includes(tokens[at]?.stem ?? ""))
+      return `every ${period}`;
+  }
+  return BATCHES.test(comment) ? "every 1s" : undefined;
+}

@@ -1,0 +1,74 @@
+import type { DesignTask } from "../../task/design-parts.ts";
+import { nameWords } from "../../text/names.ts";
+import { plainWords } from "../../text/words.ts";
+import { operationsAt } from "../reader/arrow.ts";
+import type { Call } from "./call.ts";
+import type { LabeledCall } from "./timed-calls.ts";
+import { splitLabel } from "../reader/split-label.ts";
+
+/* Finds the plain calls that may be the `hold` or the `work` that a request needs. */
+
+type Ways = DesignTask["requests"][string]["ways"];
+
+const CONNECTION_SERVER = /\b(?:sse|wss?|(?:web)?socket|server sent)\b/;
+
+/** The call that opens a device's connection without `hold`, because it goes to a box such as "SSE Servers". */
+export function namedConnection(calls: readonly Call[], ways: Ways): Call | undefined {
+  const isStated = calls.some(
+    ({ from, text, frames }) =>
+      /^hold\b|\bpoll/i.test(text) ||
+      (from.kind === "client" && frames.some(({ keyword }) => keyword === "loop")),
+  );
+  if (isStated || !ways.some((way) => "hold" in way)) return undefined;
+  return calls.find(
+    (call) =>
+      operationsAt(call)[0] === "hold" &&
+      call.from.capacity.role !== "logic" &&
+      call.arrow !== "dotted" &&
+      CONNECTION_SERVER.test(nameWords(`${call.to.name} ${call.to.product ?? ""}`).join(" ")),
+  );
+}
+
+/**
+ * The calls to ask about, each with the step that the request lacks.
+ * @param elsewhere the calls of all background jobs, which may take a step for the request
+ */
+export function impliedSteps(
+  calls: readonly Call[],
+  labeled: readonly LabeledCall[],
+  elsewhere: readonly string[],
+  ways: Ways,
+): Map<Call, string> {
+  const steps = labeled.flatMap((it) => it.steps ?? []);
+  const said = [
+    ...steps.map(({ operation, name }) => (operation === "hold" ? "hold" : `${operation} ${name}`)),
+    ...elsewhere,
+  ];
+  const isComment = (text: string): boolean =>
+    text.includes("[]") || (splitLabel(text).statements[0]?.words === "" && text.includes("//"));
+  const english = calls.filter(({ text, arrow }) => !isComment(text) && arrow !== "dotted");
+  const [missing = []] = ways
+    .map((way) =>
+      Object.keys(way).filter((step) => step.startsWith("work ") && !said.includes(step)),
+    )
+    .toSorted((a, b) => a.length - b.length);
+  const implied = new Map<Call, string>();
+  for (const step of missing) {
+    const stem = plainWords(step.slice("work ".length)).replace(/e$/, "");
+    const told = english.filter(
+      (call) =>
+        operationsAt(call).includes("work") &&
+        ` ${plainWords(call.text.replace(/(?:\[|\/\/).*/, ""))}`.includes(` ${stem}`),
+    );
+    const call = told.find(({ from, to }) => from === to) ?? told.at(-1);
+    if (call !== undefined) implied.set(call, step);
+  }
+  const isPoll = calls[0]?.frames.some(({ keyword }) => keyword === "loop") === true;
+  const opening = english.find(
+    (call) => call.from.kind === "client" && operationsAt(call)[0] === "hold",
+  );
+  const lacksHold = ways.some((way) => "hold" in way) && !said.includes("hold");
+  if (opening !== undefined && !isPoll && lacksHold && namedConnection(calls, ways) === undefined)
+    implied.set(opening, "hold");
+  return implied;
+}

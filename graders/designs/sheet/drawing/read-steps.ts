@@ -1,0 +1,89 @@
+import type { Assignment } from "../../task/assignment.ts";
+import { isInForce } from "../../task/editions/editions.ts";
+import { isSameName } from "../../text/names.ts";
+import type { Doubt } from "../reader/reading.ts";
+import { isAccess } from "../reader/verb-table.ts";
+import type { Call } from "./call.ts";
+import { messageOf, type ReadLabel } from "./read-labels.ts";
+import { KEEPS_RELEASED_GRADES, releasedMessage } from "./released-label.ts";
+import { type TypedStep, typedSteps } from "./typed-steps.ts";
+
+/** What a call's label counts as in the worksheet's edition. */
+export interface ReadSteps {
+  /** Undefined while the label has more than one reading. */
+  readonly steps: readonly TypedStep[] | undefined;
+  readonly timing: ReadonlyMap<string, string>;
+  /** With `steps`, this is only advice: kata 0.7.0 took the label without the doubted words. */
+  readonly doubt: Doubt | undefined;
+  /** Whether `steps` or `timing` rest on words that 0.7.0 dropped, in an edition that 0.7.0 had. */
+  readonly isNewlyRead: boolean;
+}
+
+export interface StepContext {
+  readonly assignment: Assignment;
+  /** The lines to read as kata 0.7.0 did. */
+  readonly asReleased: ReadonlySet<number>;
+  /** Whether a word names a table or the task's data. */
+  readonly isData: (name: string) => boolean;
+  /** Whether the API has a caching header, which overrides a redirect's status. */
+  readonly hasCachingHeader: boolean;
+}
+
+const NO_TIMING: ReadonlyMap<string, string> = new Map();
+
+export function readSteps(call: Call, label: ReadLabel, context: StepContext): ReadSteps {
+  const { assignment, asReleased, isData } = context;
+  const now = stepsNow(call, label, context);
+  if (!isInForce(KEEPS_RELEASED_GRADES, assignment.edition)) return now;
+  const released = typedSteps(
+    call,
+    releasedMessage(call, label.around, assignment, isData),
+    assignment.task,
+  );
+  if (released === undefined) return now;
+  const isSame = now.steps !== undefined && now.timing.size === 0 && areSame(now.steps, released);
+  if (isSame) return now;
+  const isNewlyRead = now.steps !== undefined;
+  if (isNewlyRead && !asReleased.has(call.line)) return { ...now, isNewlyRead };
+  return { steps: released, timing: NO_TIMING, doubt: now.doubt, isNewlyRead };
+}
+
+function stepsNow(
+  call: Call,
+  { reading }: ReadLabel,
+  { assignment, hasCachingHeader }: StepContext,
+): ReadSteps {
+  const { parts, timing, doubts, isCachedByStatus } = reading;
+  const typed =
+    doubts.length > 0 ? undefined : typedSteps(call, messageOf(reading), assignment.task);
+  const steps = typed?.map((step) => {
+    const { browser, ...others } = step.attributes;
+    // A temporary redirect says nothing that the API does not, and a header in the API overrides a permanent one.
+    const dropsStatus = isCachedByStatus && (browser !== "forever" || hasCachingHeader);
+    return {
+      ...step,
+      part: parts[step.part]?.index ?? step.part,
+      attributes: dropsStatus ? others : step.attributes,
+    };
+  });
+  const doubt =
+    doubts[0] ??
+    (steps === undefined ? { about: "operation", words: call.text, part: 0 } : undefined);
+  return { steps, timing: steps === undefined ? NO_TIMING : timing, doubt, isNewlyRead: false };
+}
+
+function areSame(a: readonly TypedStep[], b: readonly TypedStep[]): boolean {
+  const attributesOf = ({ attributes }: TypedStep): string =>
+    JSON.stringify(Object.entries(attributes).toSorted());
+  const hasName = ({ operation }: TypedStep): boolean =>
+    isAccess(operation) || operation === "call" || operation === "work";
+  return (
+    a.length === b.length &&
+    a.every((step, at) => {
+      const other = b[at] as TypedStep;
+      const isSameOperation =
+        step.operation === other.operation && (!hasName(step) || isSameName(step.name, other.name));
+      return isSameOperation && attributesOf(step) === attributesOf(other);
+    })
+  );
+}

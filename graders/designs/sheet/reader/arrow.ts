@@ -1,0 +1,52 @@
+import type { Box } from "../../design/design.ts";
+import type { Operation } from "./verb-table.ts";
+
+export interface Arrow {
+  readonly from: Box;
+  readonly to: Box;
+}
+
+/**
+ * What the two boxes of a step make of it. `self` stays inside a server, `stream` leaves a store, `queue` goes to a
+ * queue, `delivery` leaves a queue, and `server` is any other call to one of the design's own servers.
+ */
+export type ArrowKind =
+  "self" | "client" | "provider" | "store" | "stream" | "queue" | "delivery" | "server";
+
+const ACCESSES: readonly Operation[] = ["read", "write", "delete"];
+
+export function kindOfArrow({ from, to }: Arrow): ArrowKind {
+  const [caller, target] = [from.capacity.role, to.capacity.role];
+  if (from === to) return "self";
+  if (to.kind === "client") return "client";
+  if (to.kind === "external") return "provider";
+  if (target === "store" || to.kind === "cdn") return "store";
+  if (caller === "store") return "stream";
+  if (target === "broker") return "queue";
+  return caller === "broker" ? "delivery" : "server";
+}
+
+/** What a message between two boxes can do, likeliest first. */
+export function operationsAt(arrow: Arrow): readonly Operation[] {
+  const { from, to } = arrow;
+  const { role } = to.capacity;
+  const work: Operation[] = role === "logic" ? ["work"] : [];
+  const byKind: Record<ArrowKind, readonly Operation[]> = {
+    self: role === "logic" || role === "proxy" ? [...work, ...ACCESSES] : [],
+    client: from.kind === "client" ? [] : ["push"],
+    provider: from.kind === "client" ? ["call", "hold"] : ["call"],
+    store: [...ACCESSES, to.kind === "cache" ? "send" : "relay"],
+    stream: [from.kind === "cache" ? "deliver" : "relay", ...work],
+    queue: ["send", "deliver", "ack", "relay"],
+    delivery: ["deliver", ...work],
+    server: ["hold", ...work],
+  };
+  return byKind[kindOfArrow(arrow)];
+}
+
+/** Whether a message between these boxes must name an operation. Other messages may be free text. */
+export function needsOperation({ from, to }: Arrow): boolean {
+  if (from === to) return operationsAt({ from, to }).length > 0;
+  const isServer = ["logic", "proxy"].includes(to.capacity.role) && to.kind !== "cdn";
+  return to.kind !== "client" && (!isServer || from.capacity.role === "store");
+}

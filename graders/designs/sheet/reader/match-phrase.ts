@@ -1,0 +1,160 @@
+import { durationSeconds } from "../../quantity/units.ts";
+import { type Phrase, PHRASES, phrasesIn, SLOT } from "../phrases/phrase-table.ts";
+import { SKIPS_BIGGEST, TIMING } from "../phrases/timing-phrases.ts";
+import { SPELLINGS } from "./spelling-table.ts";
+import { stemFor, type Token, tokenize } from "./tokenize.ts";
+import { FUNCTION_WORDS, NEGATING } from "./word-lists.ts";
+
+export interface PhraseMatch {
+  /** The index of the first token after the phrase. */
+  readonly end: number;
+  /** The phrase's attributes, with the value of its slot. */
+  readonly pairs: Phrase["pairs"];
+}
+
+/** One token of a pattern: any of some stems, or a slot. */
+interface Element {
+  readonly stems: readonly string[];
+  readonly slot: string | undefined;
+  readonly isOptional: boolean;
+}
+
+interface Pattern {
+  readonly elements: readonly Element[];
+  readonly pairs: Phrase["pairs"];
+  /** The operations that the pattern applies to. Undefined for all. */
+  readonly verbs: readonly string[] | undefined;
+}
+
+interface Filled {
+  readonly end: number;
+  readonly value: string;
+}
+
+/** Under this key stand the patterns that can start with a slot. */
+const ANY_START = "";
+let patternsByStart: Map<string, Pattern[]> | undefined;
+
+/** The longest phrase that starts at a token. Of equally long phrases, the first in the tables wins. */
+export function phraseAt(
+  tokens: readonly Token[],
+  at: number,
+  verb: string,
+): PhraseMatch | undefined {
+  patternsByStart ??= indexByStart(allPatterns());
+  const candidates = [tokens[at]?.stem ?? ANY_START, ANY_START].flatMap(
+    (stem) => patternsByStart?.get(stem) ?? [],
+  );
+  let best: PhraseMatch | undefined;
+  for (const { elements, pairs, verbs } of candidates) {
+    if (verbs !== undefined && !verbs.includes(verb)) continue;
+    const found = match(elements, tokens, at);
+    if (found === undefined || found.end <= (best?.end ?? at)) continue;
+    const filled = pairs.map(([name, value]) => [name, value.replace(SLOT, found.value)] as const);
+    best = { end: found.end, pairs: filled };
+  }
+  return best;
+}
+
+function allPatterns(): Pattern[] {
+  const patterns: Pattern[] = [];
+  for (const { text, pairs, verbs } of PHRASES) {
+    const elements = elementsOfPhrase(text);
+    patterns.push({ elements, pairs, verbs: undefined });
+    // Without its "with", a phrase must still be unmistakable: two words, of which the last is no free name.
+    const [first, ...rest] = elements;
+    if (first?.stems[0] === "with" && rest.length > 1 && !text.endsWith("key {column}"))
+      patterns.push({ elements: rest, pairs, verbs });
+  }
+  for (const { text, pairs, verbs } of TIMING)
+    if (pairs[0]?.[1] !== SKIPS_BIGGEST)
+      patterns.push({ elements: elementsOfPhrase(text), pairs, verbs });
+  for (const [operations, rows] of Object.entries(SPELLINGS))
+    for (const { text, pairs, verbs } of phrasesIn(rows, operations))
+      patterns.push({ elements: text.split(" ").map(elementOfSpelling), pairs, verbs });
+  return patterns;
+}
+
+function elementsOfPhrase(text: string): Element[] {
+  const elements: Element[] = [];
+  for (const word of text.replace(/\b(?:an?|the|its) /g, "").split(" ")) {
+    const slot = SLOT.exec(word)?.[1];
+    const isOptional = word === "of" || (word === "and" && elements.length === 0);
+    if (slot !== undefined) elements.push({ stems: [], slot, isOptional });
+    else for (const { stem } of tokenize(word)) elements.push({ stems: [stem], slot, isOptional });
+  }
+  return elements;
+}
+
+function elementOfSpelling(word: string): Element {
+  const slot = SLOT.exec(word)?.[1];
+  const stems = slot === undefined ? word.replace(/\?$/, "").split("/").map(stemFor) : [];
+  return { stems, slot, isOptional: word.endsWith("?") };
+}
+
+function indexByStart(patterns: readonly Pattern[]): Map<string, Pattern[]> {
+  const index = new Map<string, Pattern[]>();
+  for (const pattern of patterns)
+    for (const { stems, slot, isOptional } of pattern.elements) {
+      for (const stem of slot === undefined ? stems : [ANY_START])
+        index.set(stem, [...(index.get(stem) ?? []), pattern]);
+      if (!isOptional) break;
+    }
+  return index;
+}
+
+function match(
+  [element, ...rest]: readonly Element[],
+  tokens: readonly Token[],
+  at: number,
+): Filled | undefined {
+  if (element === undefined) return { end: at, value: "" };
+  const isSameWord = element.stems.includes(tokens[at]?.stem ?? "");
+  const own = isSameWord ? { end: at + 1, value: "" } : fillSlot(element.slot, tokens, at);
+  const after = own && match(rest, tokens, own.end);
+  if (own && after) return { end: after.end, value: own.value || after.value };
+  return element.isOptional ? match(rest, tokens, at) : undefined;
+}
+
+function fillSlot(
+  slot: string | undefined,
+  tokens: readonly Token[],
+  at: number,
+): Filled | undefined {
+  const token = tokens[at];
+  if (slot === undefined || token === undefined) return undefined;
+  if (slot === "column") return columnAt(tokens, at);
+  const value =
+    slot === "number" || slot === "percent" ? countIn(token, slot) : timeIn(token, slot);
+  return value === undefined ? undefined : { end: at + 1, value };
+}
+
+function countIn({ kind, text }: Token, slot: string): string | undefined {
+  const isPercent = text.endsWith("%");
+  if (kind !== "number" || isPercent !== (slot === "percent")) return undefined;
+  return isPercent || !text.includes(".") ? text.replaceAll(",", "") : undefined;
+}
+
+/** A period can also be a bare unit, as in "every minute". */
+function timeIn({ kind, text }: Token, slot: string): string | undefined {
+  const isBareUnit = slot === "period" && kind === "word" && text.length > 2;
+  if (kind !== "duration" && !isBareUnit) return undefined;
+  const duration = isBareUnit ? `1 ${text.toLowerCase()}` : text;
+  return durationSeconds(duration) === undefined ? undefined : duration;
+}
+
+/** A column's name: `status`, `drivers.status`, `(status)` or "user ID". */
+function columnAt(tokens: readonly Token[], at: number): Filled | undefined {
+  const [token, next, third] = tokens.slice(at, at + 3);
+  if (token?.text === "(" && third?.text === ")") {
+    const inner = columnAt(tokens, at + 1);
+    return inner && { ...inner, end: at + 3 };
+  }
+  if (token?.kind !== "word" || NEGATING.has(token.stem)) return undefined;
+  // A column can be called `to` or `from`, but then nothing follows it.
+  if (FUNCTION_WORDS.has(token.stem) && next !== undefined && next.kind !== "mark")
+    return undefined;
+  const name = token.text.split(".").at(-1) ?? "";
+  if (!/^\w+$/.test(name) || /^(?:none|nothing|header)$/i.test(name)) return undefined;
+  return next?.stem === "id" ? { end: at + 2, value: `${name}_id` } : { end: at + 1, value: name };
+}

@@ -1,0 +1,128 @@
+import { type ColumnValue, UNKNOWN_VALUE } from "../../task/column-values.ts";
+import { findName, lastWord } from "../../text/names.ts";
+import type { Span, Statement } from "./statement.ts";
+import { FUNCTION_WORDS, NEGATING, STATUS_COLUMNS } from "./word-lists.ts";
+
+/** `status = 'free'`, `qty > 0`, or `qty = qty - 1`, whose operator is `+=`. */
+export interface Comparison extends Span, ColumnValue {
+  readonly operator: string;
+}
+
+/** Comparisons in a row. With an "or" among them, no single one has to hold. */
+export interface ComparisonList extends Span {
+  readonly comparisons: readonly Comparison[];
+  readonly hasOr: boolean;
+}
+
+const WORD_OPERATORS = new Set(["is", "in", "lik", "between"]);
+const CONSTANTS = new Set(["null", "true", "false"]);
+const QUOTED = String.raw`'[^']*'|"[^"]*"`;
+const LIST = String.raw`\((?:[^()]|\([^()]*\))*\)`;
+const PARAMETER = String.raw`\?|\.{3}|…|[:$@]\w+|\{[^{}]*\}|<[\w -]+>`;
+const BARE = String.raw`-?[\p{L}\p{N}_][\p{L}\p{M}\p{N}_.-]*(?<![.-])(?:${LIST})?`;
+const TERM = `(?:${QUOTED}|${LIST}|${PARAMETER}|${BARE})`;
+/** A value: one term, or a sum. Captures the first term, and what is added. */
+const VALUE = new RegExp(String.raw`^ ?(${TERM})((?: ?[+*/-] ?(?:interval )?${TERM})*)`, "iu");
+
+/** The comparisons that start at a token, joined by commas, "and" or "or". */
+export function comparisonsAt(
+  statement: Statement,
+  start: number,
+  columns: readonly string[],
+): ComparisonList | undefined {
+  const comparisons: Comparison[] = [];
+  let [end, hasOr] = [start, false];
+  for (let at = start; ; at = end + 1) {
+    const opens = statement.stemAt(at) === "(" ? 1 : 0;
+    const comparison = comparisonAt(statement, at + opens, columns);
+    if (comparison === undefined) break;
+    comparisons.push(comparison);
+    hasOr ||= statement.stemAt(at - 1) === "or" && at > start;
+    const depth = statement.tokens[start]?.depth ?? 0;
+    const closes =
+      statement.stemAt(comparison.end) === ")" && statement.tokens[comparison.end]?.depth === depth;
+    end = comparison.end + Number(closes);
+    if (![",", "and", "or"].includes(statement.stemAt(end))) break;
+  }
+  return comparisons.length === 0 ? undefined : { comparisons, hasOr, start, end };
+}
+
+/** Whether a column's name says that it identifies a row. */
+export function isKeyName(column: string): boolean {
+  return ["id", "key", "sku", "code"].includes(lastWord(column));
+}
+
+function comparisonAt(
+  statement: Statement,
+  start: number,
+  columns: readonly string[],
+): Comparison | undefined {
+  const { tokens, text } = statement;
+  const left = tokens[start];
+  if (left?.kind !== "word" || !statement.isOpen(start) || NEGATING.has(left.stem))
+    return undefined;
+  const column = left.text.split(".").at(-1) ?? "";
+  const isStatus =
+    STATUS_COLUMNS.has(lastWord(column).replace(/e$/, "")) || /status$/i.test(column);
+  const sign = operatorAt(
+    statement,
+    start + 1,
+    isStatus || findName(columns, column) !== undefined,
+  );
+  const signEnd = tokens[(sign?.end ?? 0) - 1]?.end ?? 0;
+  const [whole = "", term = "", sum = ""] = VALUE.exec(text.slice(signEnd)) ?? [];
+  if (sign === undefined || whole === "" || !/^[\p{L}_]/u.test(column)) return undefined;
+  const isWord = tokens[sign.end]?.text === term;
+  if (
+    isWord &&
+    ((FUNCTION_WORDS.has(statement.stemAt(sign.end)) && term.toLowerCase() !== "new") ||
+      term === "unchanged")
+  )
+    return undefined;
+  const end = Math.max(
+    sign.end,
+    tokens.findLastIndex((it) => it.start < signEnd + whole.length) + 1,
+  );
+  const isIncrement =
+    /^[+-]=$/.test(sign.operator) || (/^ ?[+-]/.test(sum) && term.split(".").at(-1) === column);
+  const operator = isIncrement ? "+=" : sign.operator;
+  const value = sum === "" && !isIncrement ? constantIn(term, isStatus) : UNKNOWN_VALUE;
+  return { column, operator, value, start, end };
+}
+
+/** An operator in symbols or in words. "is" and ":" count only after a known column, or before NULL. */
+function operatorAt(
+  statement: Statement,
+  at: number,
+  isKnownColumn: boolean,
+): { operator: string; end: number } | undefined {
+  const token = statement.tokens[at];
+  if (token?.kind === "operator")
+    return { operator: token.text === "==" ? "=" : token.text, end: at + 1 };
+  if (token?.text === ":" && isKnownColumn) return { operator: "=", end: at + 1 };
+  const words = ["not", "still"];
+  let end = at + Number(statement.stemAt(at) === "not");
+  const word = statement.stemAt(end);
+  if (!WORD_OPERATORS.has(word)) return undefined;
+  end += words.includes(statement.stemAt(end + 1)) ? 2 : 1;
+  const isNegated = statement.tokens.slice(at, end).some(({ stem }) => stem === "not");
+  if (word === "is")
+    return isKnownColumn || statement.stemAt(end) === "null"
+      ? { operator: isNegated ? "!=" : "=", end }
+      : undefined;
+  return word !== "in" || statement.stemAt(end) === "(" ? { operator: word, end } : undefined;
+}
+
+/** A bare word is a constant only for a status, or in capitals. Elsewhere it may be a variable, as in `owner = me`. */
+export function constantIn(term: string, isStatus: boolean): string {
+  const isQuoted = /^["']/.test(term);
+  const word = isQuoted ? term.slice(1, -1).trim().replaceAll(" ", "_") : term;
+  if (!/^[\p{L}\p{M}\p{N}_.-]+$/u.test(word) || /^\.+$/.test(word)) return UNKNOWN_VALUE;
+  if (!isQuoted && CONSTANTS.has(word.toLowerCase())) return word.toLowerCase();
+  const isVariable = /^(?:new|old|expected|current)_?\w*(?:status|state|timestamp)$/i.test(word);
+  const isConstant =
+    isQuoted ||
+    /^-?[\d.]+$/.test(word) ||
+    (!isVariable && (isStatus || /^\p{Lu}{2,}$/u.test(word)));
+  return isConstant ? word : UNKNOWN_VALUE;
+}

@@ -1,0 +1,227 @@
+import { findName, nameWords } from "../../text/names.ts";
+import type { ArrowKind } from "./arrow.ts";
+import { phraseAt } from "./match-phrase.ts";
+import type { Surroundings } from "./reading.ts";
+import type { Statement } from "./statement.ts";
+import { stemFor } from "./tokenize.ts";
+import { isAccess, type Operation, type Verb, VERBS } from "./verb-table.ts";
+import { CONNECTIONS, MEMORY, MESSAGES, OPENING } from "./word-lists.ts";
+
+/** What a statement's verb means between the step's two boxes. */
+export interface ReadVerb {
+  /** Empty for a plain call. Undefined if the step needs an operation, and the words name none. */
+  readonly operation: Operation | "begin" | "commit" | "" | undefined;
+  /** The position and the table's entry of the word that says so. Absent if the boxes alone do. */
+  readonly word?: { readonly at: number; readonly verb: Verb };
+  /** The work or the provider. */
+  readonly name?: string;
+}
+
+type Word = NonNullable<ReadVerb["word"]>;
+
+/** What a verb means at a queue, if not its usual operation. */
+const AT_QUEUE: Partial<Record<Verb["means"], Operation>> = {
+  write: "send",
+  push: "send",
+  call: "send",
+  read: "deliver",
+  delete: "ack",
+  commit: "ack",
+};
+/** At a queue, these may be about its offsets or its settings instead of a message. */
+const UNCLEAR_AT_QUEUE = new Set(["check", "update", "mark", "create", "set", "list"].map(stemFor));
+const PREPOSITIONS = new Set(["in", "into", "to", "from", "of", "on", "for", "with", "by"]);
+const CHANGE_STREAM = /\bchange[ -](?:data[ -]capture|streams?)\b/i;
+/** The verbs that say no more than the arrow does. */
+const PLAIN_VERBS: Partial<Record<ArrowKind, Verb["means"]>> = {
+  server: "call",
+  delivery: "deliver",
+  client: "reply",
+};
+const PLAIN: ReadVerb = { operation: "" };
+const UNKNOWN: ReadVerb = { operation: undefined };
+
+/** Finds the statement's operation, and marks the words that name it as read. */
+export function readVerb(statement: Statement, around: Surroundings): ReadVerb {
+  const found = operationOf(statement, around, firstVerb(statement, around));
+  if (found.word !== undefined) statement.read(found.word.at);
+  return found;
+}
+
+function operationOf(statement: Statement, around: Surroundings, word: Word | undefined): ReadVerb {
+  const { kind, operations } = around;
+  const means = word?.verb.means;
+  const isFirst = word !== undefined && word.at === statement.openIn()[0];
+  const isOwn = isFirst && word.verb.form === "own" && operations.some((it) => it === means);
+  if (isOwn && means === "work") return workIn(statement, around, word) ?? withoutVerb(around);
+  if (isOwn && means === "call") return callOfProvider(statement, around, word);
+  if (isOwn && means !== "hold") return { operation: word.verb.means as Operation, word };
+  if (operations.includes("hold") && opensConnection(statement, around))
+    return { operation: "hold" };
+  if (isFirst && means === PLAIN_VERBS[kind] && (kind !== "server" || word.verb.form === "own"))
+    return { ...PLAIN, word };
+  if (around.isDotted) return withoutVerb(around);
+  if (kind === "provider") return callOfProvider(statement, around, undefined);
+  if (kind === "store") return atStore(statement, around, word);
+  if (kind === "queue") return atQueue(statement, word);
+  if (kind === "stream") return fromStore(statement, around, word);
+  if (kind === "self") return insideServer(statement, around, word);
+  return PLAIN;
+}
+
+function withoutVerb({ kind, operations }: Surroundings): ReadVerb {
+  const takesAnyLabel = ["server", "client", "delivery"].includes(kind) || operations.length === 0;
+  return takesAnyLabel ? PLAIN : UNKNOWN;
+}
+
+/** The first verb outside parentheses and phrases. After an article or a preposition, a word is a noun. */
+function firstVerb(statement: Statement, { data, operations }: Surroundings): Word | undefined {
+  const { tokens } = statement;
+  const names = data.map(({ name }) => name);
+  const open = statement.openIn();
+  let phraseEnd = 0;
+  for (const at of open) {
+    for (const operation of [...operations, "call"]) {
+      const end = phraseAt(tokens, at, operation)?.end ?? 0;
+      if (end > at + 1) phraseEnd = Math.max(phraseEnd, end);
+    }
+    const [token, verb] = [tokens[at], VERBS.get(statement.stemAt(at))];
+    if (token === undefined || verb === undefined || token.depth > 0 || at < phraseEnd) continue;
+    const isNoun = token.followsArticle || PREPOSITIONS.has(statement.stemAt(at - 1));
+    const isTable =
+      findName(names, token.text) !== undefined && (at !== open[0] || isPluralNoun(statement, at));
+    if (!isNoun && !isTable && tokens[at + 1]?.kind !== "operator") return { at, verb };
+  }
+  return undefined;
+}
+
+/** Whether a first word such as "posts" names data: it is a plural, and no name follows. */
+function isPluralNoun({ tokens }: Statement, at: number): boolean {
+  const next = tokens[at + 1];
+  const hasObject = next?.kind === "word" && !PREPOSITIONS.has(next.stem);
+  return tokens[at]?.text.endsWith("s") === true && !hasObject;
+}
+
+function atStore(
+  statement: Statement,
+  { operations }: Surroundings,
+  word: Word | undefined,
+): ReadVerb {
+  if (word === undefined) {
+    const adds = statement.tokens.some(({ text }) => text === "+=" || text === "-=");
+    return adds ? { operation: "write" } : UNKNOWN;
+  }
+  const { means } = word.verb;
+  const stem = statement.stemAt(word.at);
+  if (means === "begin" || means === "commit") return { operation: means, word };
+  if (stem === "push") return { operation: "write", word };
+  // Only "publish" and its like mean pub/sub. To "queue" or "dispatch" at a cache may be a write to a list.
+  if (means === "send" && !["publish", "emit", "xadd"].includes(stem)) return UNKNOWN;
+  const operation = operations.find((it) => it === means);
+  return operation === undefined ? UNKNOWN : { operation, word };
+}
+
+function atQueue(statement: Statement, word: Word | undefined): ReadVerb {
+  if (word === undefined) {
+    // A label that is only a message's name, such as "OrderPlaced event", can only be sent.
+    const words = statement.tokens.filter(({ depth, kind }) => depth === 0 && kind === "word");
+    const isMessage = words.length <= 2 && MESSAGES.has(words.at(-1)?.stem ?? "");
+    return isMessage && /\p{Ll}[\p{Lu}._]|ed$/u.test(words[0]?.text ?? "")
+      ? { operation: "send" }
+      : UNKNOWN;
+  }
+  const { means } = word.verb;
+  if (UNCLEAR_AT_QUEUE.has(statement.stemAt(word.at))) return UNKNOWN;
+  const operation =
+    AT_QUEUE[means] ?? (["send", "deliver", "ack", "relay"] as const).find((it) => it === means);
+  return operation === undefined ? UNKNOWN : { operation, word };
+}
+
+/** Only its own changes can take a store's data to a queue, so that arrow has one reading. */
+function fromStore(statement: Statement, around: Surroundings, word: Word | undefined): ReadVerb {
+  const [operation] = around.operations;
+  if (word?.verb.means === operation && word !== undefined) return { operation, word };
+  const isRelay =
+    operation === "relay" &&
+    (["queue", "bus"].includes(around.targetKind) || CHANGE_STREAM.test(statement.text));
+  return isRelay ? { operation } : UNKNOWN;
+}
+
+/** "Create the order" may only build a value, so a plain verb needs a word such as "memory" to be an access. */
+function insideServer(
+  statement: Statement,
+  around: Surroundings,
+  word: Word | undefined,
+): ReadVerb {
+  const work = around.operations.includes("work")
+    ? workIn(statement, around, undefined)
+    : undefined;
+  if (work !== undefined || around.operations.length === 0) return work ?? PLAIN;
+  const stems = statement.tokens.map(({ stem }) => stem);
+  const names = around.data.map(({ name }) => name);
+  const namesMemory = stems.some((stem) => MEMORY.has(stem));
+  const operation = around.operations.find((it) => it === word?.verb.means && isAccess(it));
+  if (operation === undefined || word === undefined)
+    return namesMemory || stems.includes("cach") ? UNKNOWN : PLAIN;
+  if (namesMemory || word.verb.attributes["mode"] !== undefined) return { operation, word };
+  const namesData = statement.tokens.some(({ text }) => findName(names, text) !== undefined);
+  return namesData || stems.includes("cach") ? UNKNOWN : PLAIN;
+}
+
+/** Heavy work, by its name after `work`, or as the statement's first word: "resize the photo". */
+function workIn(
+  statement: Statement,
+  { work }: Surroundings,
+  word: Word | undefined,
+): ReadVerb | undefined {
+  const at = word === undefined ? (statement.openIn()[0] ?? 0) : word.at + 1;
+  const token = statement.tokens[at];
+  const name = findName(work, token?.text ?? "") ?? work.find((it) => stemFor(it) === token?.stem);
+  if (name === undefined) return undefined;
+  statement.read(at);
+  return { operation: "work", name, ...(word && { word }) };
+}
+
+/** A call goes to the provider that its first word names, or else to the provider that its box's name tells. */
+function callOfProvider(
+  statement: Statement,
+  around: Surroundings,
+  word: Word | undefined,
+): ReadVerb {
+  const { providers, targetProvider } = around;
+  const at = word === undefined ? (statement.openIn()[0] ?? 0) : word.at + 1;
+  const names = word === undefined ? providers : [...providers, "provider", "other"];
+  const named = findName(names, statement.tokens[at]?.text ?? "");
+  if (named !== undefined) statement.read(at);
+  const hasDefault =
+    providers.length < 2 || (providers.includes("provider") && statement.tokens.length === 1);
+  const isDefault =
+    word !== undefined &&
+    (hasDefault ||
+      (providers.includes("provider") && phraseAt(statement.tokens, at, "call") !== undefined));
+  const name = named ?? (isDefault ? "" : targetProvider);
+  return name === undefined ? UNKNOWN : { operation: "call", name, ...(word && { word }) };
+}
+
+/** `hold`, "hold the connection" and "open a WebSocket" open a connection. "Hold seats" does not. */
+function opensConnection(statement: Statement, { isDotted }: Surroundings): boolean {
+  const [first = 0, ...rest] = statement.openIn(statement.clauseAround(statement.openIn()[0] ?? 0));
+  const startsPhrase = (at: number): boolean =>
+    phraseAt(statement.tokens, at, "hold") !== undefined;
+  const head = [
+    first,
+    ...rest.slice(0, rest.some(startsPhrase) ? rest.findIndex(startsPhrase) : undefined),
+  ];
+  const words = head.flatMap((at) => nameWords(statement.tokens[at]?.text ?? "")).join(" ");
+  const stems = words.replace("web socket", "websocket").split(" ").map(stemFor);
+  const isHold = /^hold(?: connection)?(?: open)?$/.test(stems.join(" "));
+  const namesConnection =
+    stems.some((it) => CONNECTIONS.has(it)) && stems.some((it) => OPENING.has(it));
+  const isAboutConnection = stems.every(
+    (it) =>
+      CONNECTIONS.has(it) || OPENING.has(it) || ["connection", "to", "via", "stream"].includes(it),
+  );
+  if (!isHold && (isDotted || !namesConnection || !isAboutConnection)) return false;
+  for (const at of head) statement.read(at);
+  return true;
+}

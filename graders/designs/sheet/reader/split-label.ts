@@ -1,0 +1,107 @@
+import { memoized } from "../../text/memoized.ts";
+import { type Pairs, splitAtBrackets } from "./brackets.ts";
+import { phraseAt } from "./match-phrase.ts";
+import { tidyText, type Token, tokenize } from "./tokenize.ts";
+import { isAccess, VERBS } from "./verb-table.ts";
+
+/** One statement of a label, before its words are read. */
+export interface WrittenStatement {
+  readonly words: string;
+  /** The attributes in its brackets. Undefined if it has no brackets. */
+  readonly pairs: Pairs | undefined;
+  /** What joins it to the previous statement, such as `+` or "and". Empty for the first. */
+  readonly joint: string;
+}
+
+export interface SplitLabel {
+  readonly statements: readonly WrittenStatement[];
+  readonly comment: string;
+}
+
+const COMMENT_MARK = /(?:^| )(?:\/\/|#)(?: |$)/;
+const JOINTS = new Set([";", ",", "&", "and", "then"]);
+
+/** Cuts a label into its statements and its comment. It needs no boxes, so that any edit can find a statement again. */
+export const splitLabel: (label: string) => SplitLabel = memoized((label): SplitLabel => {
+  const { before, pairs, after } = splitAtBrackets(label);
+  const mark = COMMENT_MARK.exec(before);
+  const own = statementsIn(tidyText(before.slice(0, mark?.index)), pairs);
+  if (mark !== null) {
+    const comment = `${before.slice(mark.index + mark[0].length).trim()} ${after}`.trim();
+    return { statements: own, comment };
+  }
+  if (own.at(-1)?.words === "" || !startsStatement(after))
+    return { statements: own, comment: after.replace(/^\/\/(?: |$)/, "") };
+  const { statements, comment } = splitLabel(after.slice(1).trim());
+  const later = statements.map((it, at) => (at === 0 ? { ...it, joint: "+" } : it));
+  return { statements: [...own, ...later], comment };
+});
+
+/** Whether the text after brackets is `+` and a further statement. Any other text there is the comment. */
+function startsStatement(text: string): boolean {
+  if (!text.startsWith("+")) return false;
+  const tokens = tokenize(tidyText(text.slice(1)));
+  const [first, second] = tokens;
+  if (first?.kind !== "word" || first.followsArticle) return false;
+  const isBareName = second === undefined || second.text === "[" || second.text === "+";
+  return isBareName || isStatementVerb(tokens, 0) || first.stem === "work";
+}
+
+function statementsIn(text: string, pairs: Pairs | undefined): WrittenStatement[] {
+  const tokens = tokenize(text);
+  const statements: WrittenStatement[] = [];
+  let [start, joint, hasVerb] = [0, "", false];
+  for (const [at, token] of tokens.entries()) {
+    if (token.depth > 0 || token.start < start) continue;
+    const isPlus = token.text === "+" && isJoiningPlus(text, tokens, at, hasVerb);
+    const next = isPlus ? at + 1 : hasVerb ? verbAfterJoints(tokens, at) : undefined;
+    if (next === undefined) {
+      hasVerb ||= isStatementVerb(tokens, at) || token.text === "+=" || token.text === "-=";
+      continue;
+    }
+    statements.push({ words: text.slice(start, token.start).trim(), pairs: undefined, joint });
+    [start, joint] = [tokens[next - 1]?.end ?? token.end, token.text];
+  }
+  return [...statements, { words: text.slice(start).trim(), pairs, joint }];
+}
+
+/** A `+` is no joint in "C++", in `count = count + n`, or in a phrase. */
+function isJoiningPlus(
+  text: string,
+  tokens: readonly Token[],
+  at: number,
+  hasVerb: boolean,
+): boolean {
+  const [plus, next] = tokens.slice(at, at + 2);
+  if (plus === undefined || at === 0 || (next?.kind !== "word" && next?.kind !== "key"))
+    return false;
+  const isSum = tokens[at - 2]?.text === "=" && tokens[at - 3]?.stem === tokens[at - 1]?.stem;
+  if (isSum || phraseAt(tokens, at, "write") !== undefined) return false;
+  const hasSpaces = text[plus.start - 1] === " " && text[plus.end] === " ";
+  return hasSpaces || (hasVerb && text[plus.start - 1] !== "+");
+}
+
+/** The index of the verb after one or more joints, as in ", and then insert". */
+function verbAfterJoints(tokens: readonly Token[], start: number): number | undefined {
+  let at = start;
+  while (JOINTS.has(tokens[at]?.stem ?? "")) at += 1;
+  if (at === start || !isStatementVerb(tokens, at)) return undefined;
+  // In `SELECT id, record FROM …` and `, set status = 'x'`, the word only looks like a verb.
+  const [next, third] = tokens.slice(at + 1, at + 3);
+  const isColumn = next === undefined || next.text === "," || next.stem === "from";
+  const isAssignment = tokens[at]?.stem === "set" && third?.kind === "operator";
+  const endsTransaction = VERBS.get(tokens[at]?.stem ?? "")?.means === "commit";
+  if (isAssignment || (isColumn && tokens[start]?.text === "," && !endsTransaction))
+    return undefined;
+  return at;
+}
+
+/** Whether a token is a verb that a store takes, and not the start of a phrase or of a comparison. */
+function isStatementVerb(tokens: readonly Token[], at: number): boolean {
+  const token = tokens[at];
+  const means = VERBS.get(token?.stem ?? "")?.means;
+  if (token === undefined || token.followsArticle || tokens[at + 1]?.kind === "operator")
+    return false;
+  if (!isAccess(means) && means !== "begin" && means !== "commit") return false;
+  return ["write", "read", "deliver", "call"].every((it) => !phraseAt(tokens, at, it));
+}

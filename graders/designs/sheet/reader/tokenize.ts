@@ -1,0 +1,113 @@
+import { DURATION_PATTERN, TIME_UNITS } from "../../quantity/units.ts";
+import { memoized } from "../../text/memoized.ts";
+import { stemOf } from "../../text/names.ts";
+
+export type TokenKind = "path" | "duration" | "key" | "number" | "word" | "operator" | "mark";
+
+export interface Token {
+  readonly kind: TokenKind;
+  /** As written. A duration is in digits, with a decimal point. */
+  readonly text: string;
+  /** In lowercase, and without inflection. Every negation is "not". */
+  readonly stem: string;
+  readonly start: number;
+  readonly end: number;
+  /** How many parentheses are open around the token. */
+  readonly depth: number;
+  /** Whether an article precedes the token, so that "the cache" is no verb. */
+  readonly followsArticle: boolean;
+}
+
+const ARTICLES = new Set(["a", "an", "the", "its", "their", "our"]);
+const NEGATIONS = new Set(["no", "dont", "cannot"]);
+const SPELLED_NUMBERS = "one two three four five six seven eight nine ten".split(" ");
+/** Names that take a value after a colon, as in `TTL:60s`, and so never start a Redis key. */
+const SETTINGS = ["ttl", "timeout", "status", "state", "retries", "key"];
+
+const WORD = String.raw`[\p{L}\p{N}_][\p{L}\p{M}\p{N}_]*`;
+const WORD_ENDS = String.raw`(?![\p{L}\p{N}_])`;
+const DECIMAL_COMMA = String.raw`\d+,(?=\d{1,2}(?!\d))`;
+const KEY_SEGMENT = String.raw`:+[\w{<$*][\w{}<>$.*-]*`;
+
+/** The first pattern that matches wins. Any other character, such as a quote or a hyphen, only separates tokens. */
+const PATTERNS: Readonly<Record<TokenKind, string>> = {
+  path: String.raw`https?://\S+|(?<!\S)/[\w{:<][^\s,]*|<[\w-]+>`,
+  duration: `(?:${DECIMAL_COMMA})?${DURATION_PATTERN}${WORD_ENDS}`,
+  key: String.raw`(?!(?:${SETTINGS.join("|")}):)\p{L}\w*(?:${KEY_SEGMENT})+`,
+  number: String.raw`\d+(?:,\d{3})*(?:\.\d+)?(?:%|${WORD_ENDS})`,
+  word: String.raw`${WORD}(?:\.[\p{L}_]\w*)*(?:'[ts]\b)?`,
+  operator: String.raw`[<>!+-]=|<>|(?<![-=])[<>]|==?(?!>)`,
+  mark: String.raw`[-=]>|[,;:+&(){}[\]→—–?*]|(?<= )-(?= )|\.(?= )`,
+};
+const KINDS = Object.keys(PATTERNS) as TokenKind[];
+const TOKEN = new RegExp(KINDS.map((kind) => `(?<${kind}>${PATTERNS[kind]})`).join("|"), "giu");
+
+/** A text without what editors and Markdown add: special spaces, typographic quotes, bold marks and Mermaid's codes. */
+export function tidyText(text: string): string {
+  return text
+    .replace(/[\u200b\u2060\ufeff`]|\*\*/g, "")
+    .replace(/[\uff01-\uff5e]/g, (wide) => wide.normalize("NFKC"))
+    .replace(/#(35|59);/g, (_, code: string) => String.fromCharCode(Number(code)))
+    .replace(/[‘’]/g, "'")
+    .replace(/[“”]/g, '"')
+    .replace(/\s+/g, " ")
+    .trim();
+}
+
+/** The tokens of a tidy text. Articles and quotes make no token. */
+export const tokenize: (text: string) => readonly Token[] = memoized((text) => {
+  const tokens: Token[] = [];
+  let depth = 0;
+  let followsArticle = false;
+  for (const { 0: written, index: start, groups = {} } of text.matchAll(TOKEN)) {
+    const kind = KINDS.find((it) => groups[it] !== undefined) ?? "mark";
+    const end = start + written.length;
+    // "A" alone can be a name, as in `write a`.
+    if (ARTICLES.has(written.toLowerCase()) && text[end] === " ") {
+      followsArticle = true;
+      continue;
+    }
+    if (kind === "mark" && ")}]".includes(written)) depth = Math.max(0, depth - 1);
+    const stem = kind === "word" ? stemFor(written) : written.toLowerCase();
+    const plain = kind === "duration" ? inPlainDigits(written) : written;
+    const token = { kind, text: plain, stem, start, end, depth, followsArticle };
+    const spelled = spelledDuration(text, token, tokens.at(-1));
+    if (spelled !== undefined && spelled.start === tokens.at(-1)?.start) tokens.pop();
+    tokens.push(spelled ?? token);
+    if (kind === "mark" && "({[".includes(written)) depth += 1;
+    followsArticle = false;
+  }
+  return tokens;
+});
+
+/** The form in which the reader compares words. */
+export const stemFor: (word: string) => string = memoized((word) => {
+  const lower = word.toLowerCase();
+  if (lower.endsWith("n't") || NEGATIONS.has(lower)) return "not";
+  return stemOf(lower.replace(/'s$/, ""));
+});
+
+/** The stems of a list of words, which spaces separate. */
+export function stemSet(words: string): ReadonlySet<string> {
+  return new Set(words.trim().split(/\s+/).map(stemFor));
+}
+
+function inPlainDigits(duration: string): string {
+  return duration
+    .replace(/,(?=\d{3})/g, "")
+    .replace(",", ".")
+    .replace("-", " ");
+}
+
+/** Reads "one minute", "a day" and "half an hour" at their last word. "A second" may count things, so it stays a word. */
+function spelledDuration(text: string, unit: Token, before: Token | undefined): Token | undefined {
+  const name = unit.text.toLowerCase();
+  if (unit.kind !== "word" || name.length < 3 || !TIME_UNITS.has(name)) return undefined;
+  const word = before?.text.toLowerCase() ?? "";
+  const count = word === "half" ? 0.5 : SPELLED_NUMBERS.indexOf(word) + 1;
+  if (before !== undefined && count > 0)
+    return { ...unit, kind: "duration", text: `${count} ${name}`, start: before.start };
+  const [article] = /\ban? $/i.exec(text.slice(0, unit.start)) ?? [];
+  if (article === undefined || (name === "second" && text[unit.end] === " ")) return undefined;
+  return { ...unit, kind: "duration", text: `1 ${name}`, start: unit.start - article.length };
+}

@@ -1,0 +1,72 @@
+import { stemSet } from "./tokenize.ts";
+
+/* The words that the reader knows, besides verbs and phrases. Each list holds stems. */
+
+/** Words that negate or hedge. No phrase in the same clause is read. */
+export const NEGATING: ReadonlySet<string> = stemSet(`
+  not non never without hardly seldom skip avoid disable maybe perhaps possibly optionally later someday
+  todo tbd or either overkill unnecessary`);
+
+/** Words that start a condition. */
+export const CONDITIONS: ReadonlySet<string> = stemSet("if unless when whenever upon");
+
+/** Words that decide whether or when a step at a store, a queue or a provider runs. kata asks about them. */
+export const LOGIC: ReadonlySet<string> = stemSet(`
+  only except otherwise else while until once after before already still rollback`);
+
+/** Words that name a guarantee or a technique of any step. kata asks about them. */
+export const TECHNIQUES: ReadonlySet<string> = stemSet(`
+  timeout deadline delay retry backoff idempotent idempotency dedupe dedup deduplicate async asynchronous
+  batched buffered sticky affinity broadcast fallback breaker hedged periodically celebrity`);
+
+/** The same for a step that stores or sends data. */
+export const STORAGE_TECHNIQUES: ReadonlySet<string> = stemSet(`
+  ttl expiry expiration forever unique atomic atomically lock lease cas occ optimistic pessimistic conditional
+  conditionally conditionexpression transaction tx txn quorum replica leader master batch shard partition outbox
+  coalesce singleflight xx nx uuid snowflake lua eval evalsha pending fencing duplicate conflict absent miss join`);
+
+/** Words that take a time of their own, as in "retry after 5s". */
+export const TIMED: ReadonlySet<string> = stemSet(
+  "retry timeout out up expire fail abort cancel evict",
+);
+
+/** Words for how long a client keeps a response. */
+export const CACHING: ReadonlySet<string> = stemSet("cache cacheable ttl age expire keep");
+
+/** Words that start a reason or a rejected option. The rest of their clause is ignored. */
+export const REASONS: readonly (readonly string[])[] = [
+  "so",
+  "because",
+  "instead of",
+  "rather than",
+  "to avoid",
+  "to prevent",
+].map((words) => [...stemSet(words)]);
+
+/** Nouns for any data or any store, as in "the charge record" or "check the cache". */
+export const CONTAINERS: ReadonlySet<string> = stemSet(`
+  row record entry item document doc object data info detail metadata value key id list table collection
+  bucket set cache db database store storage redis memory result`);
+
+/** Words that end a name. */
+export const FUNCTION_WORDS: ReadonlySet<string> = stemSet(`
+  and or then with without by for of per to into in from on at as via using where set values if unless when only
+  not is are that which it them this these all each every after before until but so up back new`);
+
+/** A table after one of these words only says whose data is meant, as in "the feed of the user". */
+export const QUALIFIERS: ReadonlySet<string> = stemSet("by for of per each every");
+
+/** Nouns for what a queue carries. */
+export const MESSAGES: ReadonlySet<string> = stemSet("event message msg job task");
+
+/** Nouns for a connection that stays open, and the verbs that open one. */
+export const CONNECTIONS: ReadonlySet<string> = stemSet("websocket ws wss sse");
+export const OPENING: ReadonlySet<string> = stemSet("open establish connect upgrade keep hold");
+
+/** Words that place a server's read or write in its own memory. */
+export const MEMORY: ReadonlySet<string> = stemSet("memory local locally ram");
+
+export const STATUS_COLUMNS: ReadonlySet<string> = stemSet("status state");
+export const FAILING: ReadonlySet<string> = stemSet("fail failure error down exhausted");
+/** In a condition, these words may mean a cache miss. */
+export const MISSING: ReadonlySet<string> = stemSet("cache miss found");
