@@ -41,7 +41,7 @@ export function mayBreak(blueprint: Blueprint, challenge: Challenge, scope: Line
       const topic = topicOf(name);
       if (hops.some((hop) => affects(scope, hop, topic))) return true;
       // A known flaw belongs to one request, which is among the challenge's own.
-      if (name.startsWith("flaw.") || !selects(blueprint, coverage, scope)) continue;
+      if (name.startsWith("flaw.") || !selects(coverage, scope)) continue;
       if (scope.routes.some((route) => isSubjectTo(blueprint, route, topic))) return true;
     }
   return false;
@@ -87,11 +87,11 @@ function affects({ routes, hops, stores }: LineScope, hop: Hop, topic: Topic | u
 }
 
 /** Whether a coverage would select a finding at the open line, if it had the right name. */
-function selects({ hops }: Blueprint, coverage: Coverage, scope: LineScope): boolean {
+function selects(coverage: Coverage, { routes, stores }: LineScope): boolean {
   if (coverage.in !== undefined) return false;
-  const stored = hops.filter(({ to }) => scope.stores.includes(to)).map(({ name }) => name);
-  const data = [...stored, ...scope.routes.flatMap(dataOf)];
-  return coverage.data?.some((name) => data.includes(name)) ?? true;
+  // An unknown step at a store may name any data.
+  if (coverage.data === undefined || stores.length > 0) return true;
+  return routes.flatMap(dataOf).some((name) => coverage.data?.includes(name));
 }
 
 /** Whether the rules on a topic apply to a request or a job. */

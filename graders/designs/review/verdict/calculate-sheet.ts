@@ -1,16 +1,10 @@
 import type { Calculation } from "../../calculate/calculation.ts";
 import type { Worksheet } from "../../sheet/document/parse-worksheet.ts";
-import type { AssumedDesign } from "./assume-details.ts";
 import { assumeReading } from "./assume-reading.ts";
 import { chooseReading } from "./choose-reading.ts";
 import type { Subject } from "./subject.ts";
 
 /** The loads, sizes and costs of a sheet's design, with kata's assumptions. The grade and the board share one calculation. */
 export function calculateSheet(subject: Subject, sheet: Worksheet): Calculation {
-  return assumedDesign(subject, sheet).run.calculation;
-}
-
-/** A sheet's design as its edition reads it, with the details that kata assumes where a step is silent. */
-export function assumedDesign(subject: Subject, sheet: Worksheet): AssumedDesign {
-  return assumeReading(subject, chooseReading(subject, sheet, true).sheet);
+  return assumeReading(subject, chooseReading(subject, sheet, true).sheet).run.calculation;
 }
