@@ -17,21 +17,21 @@ function gradeOf(slug: string, changes: Changes) {
 }
 
 describe("a deadline", () => {
-  const delayed = (step: string, after: string): [string, string] => [
-    step,
-    step.replace(/\]|$/, (end) => (end === "" ? ` [after=${after}]` : `, after=${after}]`)),
+  /** Adds a delay to the brackets of one of our steps. */
+  const delayed = (start: string, after: string): [string, string] => [
+    `${start} [`,
+    `${start} [after=${after}, `,
   ];
-  const DELIVER = "Kafka-)Fan-out: deliver [ack=after]";
-  const WRITE = "Fan-out->>Feed cache: write feeds [except=largest]";
+  const DELIVER = "Kafka-)Fan-out: deliver";
+  const WRITE = "Fan-out->>Feed cache: write feeds";
   const READ = "Fan-out->>Follows DB: read follows";
-  const reading = (after: string): [string, string] => [`${READ} []`, `${READ} [after=${after}]`];
 
   test.for<[string, [string, string][], number | undefined]>([
     ["the step's own delay", [delayed(WRITE, "10m")], 600],
     ["a delayed delivery", [delayed(DELIVER, "10m")], 600],
-    ["a call that the server waits for", [reading("10m")], 600],
+    ["a call that the server waits for", [delayed(READ, "10m")], 600],
     ["two delays in turn", [delayed(DELIVER, "25s"), delayed(WRITE, "25s")], 50],
-    ["a delay that two steps share", [reading("25s"), delayed(WRITE, "25s")], undefined],
+    ["a delay that two steps share", [delayed(READ, "25s"), delayed(WRITE, "25s")], undefined],
     ["a short delay", [delayed(DELIVER, "5s")], undefined],
   ])("with %s", ([, edits, afterSeconds]) => {
     const late = paramsOf(gradeEdited("twitter", { edits }, OPTIONS), "step-too-late");
@@ -45,8 +45,9 @@ describe("a deadline", () => {
 
   test("is met beside a retry queue, also by the steps below the retry", () => {
     const withRetry = (after: string) => {
-      const retry = `opt failure\nFan-out->>Kafka: send [ack=stored${after}]\n${DELIVER}\nend`;
-      return gradeEdited("twitter", { edits: [[DELIVER, `${DELIVER}\n${retry}`]] }, OPTIONS);
+      const delivery = `${DELIVER} [ack=after]`;
+      const retry = `opt failure\nFan-out->>Kafka: send [ack=stored${after}]\n${delivery}\nend`;
+      return gradeEdited("twitter", { edits: [[delivery, `${delivery}\n${retry}`]] }, OPTIONS);
     };
     const { score, design } = withRetry(", after=10m");
     expect([score, design!.missedGates]).toEqual([withRetry("").score, []]);

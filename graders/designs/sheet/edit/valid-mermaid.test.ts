@@ -27,8 +27,20 @@ sequenceDiagram
 \`\`\`
 `;
 const NAMES = [
-  ...["Link service", "Note service", "C++ API", "end", "Loop worker", "Opt-out list", "box"],
-  ...["Title DB", "2 servers", "my-xray", "Geo (v2) <EU>", "/api", "a@b", "缓存+库"],
+  "Link service",
+  "Note service",
+  "C++ API",
+  "end",
+  "Loop worker",
+  "Opt-out list",
+  "box",
+  "Title DB",
+  "2 servers",
+  "my-xray",
+  "Geo (v2) <EU>",
+  "/api",
+  "a@b",
+  "缓存+库",
 ];
 
 const diagramOf = (text: string) => readBoard(text).diagrams[0]!;
@@ -94,7 +106,10 @@ test("a block's label is escaped", () => {
 });
 
 test("Mermaid reads any name as its ID", () => {
-  const piece = fc.constantFrom(..."end Note as left of x 7 é".split(" "), ..." -+()/<>@.&'[]{}=%");
+  const piece = fc.constantFrom(
+    ..."end Note as left of x 7 é".split(" "),
+    ..." -+()/<>@.&'[]{}=%".split(""),
+  );
   const name = fc.array(piece, { maxLength: 5 }).map((pieces) => pieces.join("").trim());
   fc.assert(
     fc.property(
