@@ -1,6 +1,7 @@
 // @vitest-environment happy-dom
 import { fireEvent, screen } from "@testing-library/react";
 import { expect, test } from "vitest";
+import { withoutValues } from "../../../graders/fixtures/answers-without-values.ts";
 import { setBoxCell } from "../../../graders/designs/sheet/edit/edit-boxes.ts";
 import { click, fill, pageOf, press, renderBoard } from "./fixtures/render-board.tsx";
 import {
@@ -11,7 +12,7 @@ import {
   typeStep,
 } from "./fixtures/render-review.tsx";
 
-const OURS = pageOf("uber", "answers").markdown;
+const OURS = withoutValues("uber", pageOf("uber", "answers").markdown);
 const SILENT = OURS.replace(/write assignments \[guard=state\] only.*/, "write assignments");
 const RACE = "Two riders want one driver";
 

@@ -8,7 +8,6 @@ const HARMFUL = {
   uber: [
     "finish: `deliver` from Kafka to Payment worker is deleted",
     "Ask the next driver: `loop every 1s` of Matcher takes 1000 times as long",
-    "Ask the next driver: `read assignments` from Matcher to Trips DB is deleted",
     "Ask the next driver: `read sessions` from Matcher to Sessions is deleted",
     "Ask the next driver: the call from Matcher to Socket servers is deleted",
     "Ask the next driver: the call from Matcher to Socket servers has `route=any`",

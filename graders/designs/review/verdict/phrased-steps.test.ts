@@ -1,4 +1,5 @@
 import { expect, test } from "vitest";
+import { withoutValues } from "../../../fixtures/answers-without-values.ts";
 import { PACKAGE_ROOT } from "../../../files/package-root.ts";
 import { editedSheet } from "../../../fixtures/design-sheet.ts";
 import { messageIn } from "../../sheet/drawing/step-label.ts";
@@ -16,7 +17,9 @@ const BOOKING = /write trips \[key=caller.*/;
 
 /** Our Uber design with another label on one step. */
 function uberWith(old: RegExp, label: string, edition = 4) {
-  const [written] = old.exec(editedSheet("uber", { edits: [] }).subject.task.answer)!;
+  const [written] = old.exec(
+    withoutValues("uber", editedSheet("uber", { edits: [] }).subject.task.answer),
+  )!;
   const { subject, sheet } = editedSheet("uber", { edits: [[written, label]] }, edition);
   const { line } = sheet.design.requests
     .flatMap(({ lines }) => lines)

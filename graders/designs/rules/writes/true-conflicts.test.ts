@@ -1,4 +1,5 @@
 import { expect, test } from "vitest";
+import { withoutValues } from "../../../fixtures/answers-without-values.ts";
 import { gradeEdited } from "../../../fixtures/design-sheet.ts";
 import { matrixRows } from "../../../fixtures/matrix.ts";
 import {
@@ -50,7 +51,9 @@ test.for(matrixRows({ always: ALWAYS, others }))(
       expect(failingRuns(detailed), name).toEqual([]);
     }
 
-    const steps = designs[0]!.text.split("\n").filter((line) => line.includes("->>"));
+    const steps = withoutValues(slug, designs[0]!.text)
+      .split("\n")
+      .filter((line) => line.includes("->>"));
     const edits = steps
       .map((line): [string, string] => [
         `${line}\n`,

@@ -26,7 +26,7 @@ export function resetAdvice(unreset: UnresetValue): Pick<Message, "why" | "hint"
   const { column, value, wanted } = unreset;
   const effect = isConstant(unreset) ? `sets \`${column}\` to \`${value}\`` : `fills \`${column}\``;
   return {
-    why: `This write ${effect}. The next request needs \`${wanted}\`, and no step then sets that.`,
+    why: `Your design ${effect}. The next request needs \`${wanted}\`, and no step then sets that.`,
     hint: `Add a write that sets \`${column}\` back to \`${wanted}\` at that moment.`,
   };
 }
@@ -58,7 +58,7 @@ export function unresetClaim(
     if (writes.some((write) => mayReset(write, value, taken))) continue;
     const unreset = { ...value, wanted: wanted.value };
     const params = { ends: claim.ends, reason: claim.why, unreset };
-    return [gate({ rule: "endless-claim", params }, taking)];
+    return [gate({ rule: "endless-claim", params }, first)];
   }
   return [];
 }

@@ -1,4 +1,5 @@
 import { expect, test } from "vitest";
+import { withoutValues } from "../../../../fixtures/answers-without-values.ts";
 import { PACKAGE_ROOT } from "../../../../files/package-root.ts";
 import { gradeWorksheet } from "../../../../worksheets/grade-worksheet.ts";
 import { renderMarkdown } from "../../../../worksheets/render-markdown.ts";
@@ -56,7 +57,7 @@ test.each([
   ],
   ["a sweep job", "payments", /(?<=## Background jobs\n)[^]*?(?=\n## )/, "", "loop every"],
 ])("the lines for %s fix the worksheet when they are pasted", (_, slug, old, flaw, expected) => {
-  const text = answerOf(slug).replace(old, flaw);
+  const text = withoutValues(slug, answerOf(slug)).replace(old, flaw);
   const before = toDoOf(slug, text);
   const { notation = [], replacesLines = [], rule, line } = before[0]!;
   const lines = notation.join("\n");

@@ -199,10 +199,13 @@ function idOf({ name }: Hop["to"]): string {
   return participantId(name);
 }
 
+/** The attributes whose values name columns or fields of one design. */
+export const NAME_COLUMNS: readonly string[] = ["column", "param", "set", "where"];
+
 /** The attributes of one of our steps that mean the same in any design. */
 export function portablePairs({ attributes }: Hop): [string, string][] {
   return Object.entries(attributes).filter(
-    ([name]) => name !== "column" && name !== "param" && generalAttribute(name) !== undefined,
+    ([name]) => !NAME_COLUMNS.includes(name) && generalAttribute(name) !== undefined,
   );
 }
 

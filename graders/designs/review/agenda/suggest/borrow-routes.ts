@@ -4,7 +4,6 @@ import { placementOf } from "../../../calculate/placement-of.ts";
 import { type Box, type Hop, isDurableWrite, stepOf } from "../../../design/design.ts";
 import { withEdits } from "../../../design/open-question.ts";
 import { dataLine, OTHER_DATA } from "../../../design/own-names.ts";
-import { withMessage } from "../../../sheet/drawing/step-label.ts";
 import { addBox, freeName, removeBox, setBoxCell } from "../../../sheet/edit/edit-boxes.ts";
 import {
   appendToSection,
@@ -19,6 +18,7 @@ import { likeness } from "../../advice/notation/borrowed-steps.ts";
 import type { Failure } from "../../advice/notation/rewrite.ts";
 import { ownNameOf } from "../../verdict/in-own-words.ts";
 import { requestOf } from "../headline-of.ts";
+import { withOwnData } from "./with-own-data.ts";
 
 /** By the name of each of our boxes, its name on the user's board. Steps bypass a box that has none. */
 type Names = ReadonlyMap<string, string>;
@@ -215,10 +215,10 @@ export function withRoutes(failure: Failure, sheet: string, borrowed: Borrowed):
       // Routing by a registry needs the lookup in the step before.
       if (lines[line - ourFence.line - 1] === undefined)
         step = step.replace("[route=registry]", "[]");
-      const isOmitted =
-        route.hops.some((it) => it.line === line) && kept.every((it) => it.line !== line);
+      const hops = route.hops.filter((it) => it.line === line);
+      const isOmitted = hops.length > 0 && kept.every((it) => it.line !== line);
       lines[line - ourFence.line] =
-        names.has(to) && !isOmitted ? withOwnData(blueprint, step) : undefined;
+        names.has(to) && !isOmitted ? withOwnData(blueprint, step, hops) : undefined;
     }
     const body = lines.filter((it) => it !== undefined).join("\n");
     const own = blueprint.routes.find((it) => outline(it) === outline(route));
@@ -281,18 +281,4 @@ function withArrow(line: string, from = "", to = ""): string {
     ARROW,
     (_, indent: string, arrow: string) => indent + participantId(from) + arrow + participantId(to),
   );
-}
-
-/** One of our steps with the user's names for data, and without the names of our columns. */
-function withOwnData(blueprint: Blueprint, line: string): string {
-  return withMessage(line, ({ parts, comment }) => ({
-    comment,
-    parts: parts.map(({ words, pairs }) => ({
-      words: words.replace(
-        /(?<=^(?:read|write|delete) )\w+$/,
-        (id) => ownNameOf(blueprint, id) ?? id,
-      ),
-      pairs: pairs?.filter(([name]) => name !== "column" && name !== "param"),
-    })),
-  }));
 }
