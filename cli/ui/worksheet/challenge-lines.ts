@@ -62,7 +62,9 @@ export function countLine(report: WorksheetReport): string | undefined {
     ...(threshold === PASS_MARK_PERCENT ? [] : [`threshold ${threshold}%`]),
   ];
   const isOpen = design.challenges.some(({ state }) => /failed|needs-answer/.test(state));
-  const caveat = reached || isOpen || !design.isComputed ? "" : `, but ${obstacleIn(report)}`;
+  const isWaiting =
+    !design.isComputed && design.challenges.some((it) => it.state === "not-checked");
+  const caveat = reached || isOpen || isWaiting ? "" : `, but ${obstacleIn(report)}`;
   const suffix = terms.length === 0 ? "" : ` (${terms.join(", ")})`;
   return challengeCount(design.challenges) + caveat + suffix;
 }

@@ -190,3 +190,18 @@ test("an implied attribute is reported once", () => {
   const { terminal } = facesOf(sized(40).replace("[ttl=0s] 302", "302"));
   expect(terminal.match(/\[browser=0s\]/g)).toHaveLength(1);
 });
+
+test("a brief report on a pass has the advice on words that do not count", () => {
+  const words = "302, cached in the browser for 1 year";
+  const { brief } = facesOf(sized(6).replace("[ttl=0s] 302", words));
+  expect(brief).toMatch(
+    /Advice on words[^]*line \d+: Edition \d[^]*for up to 1 y[^]*design passes/,
+  );
+});
+
+test("a report asks for an unreadable line first, and then has the challenges that it cannot change", () => {
+  const { brief } = facesOf(sized(6).replace("Counter: deliver", "Counter: deliver [ack=afterr]"));
+  expect(brief).toMatch(
+    /afterr[^]*Next step[^]*Challenges[^]*passed \[sameKey\][^]*challenges passed, but /,
+  );
+});
