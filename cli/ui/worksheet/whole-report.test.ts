@@ -136,7 +136,7 @@ describe("the next step", () => {
     ["untouched", blank, ["Next step"], "Estimate the load"],
     [
       "in English",
-      withSteps("Client->>API: shorten it", "API->>DB: save the link"),
+      withSteps("Client->>API: shorten it", "API->>DB: do the usual thing"),
       ["Lines to confirm (each counts once you replace it with an exact one)", "Next step"],
       "Confirm the line above",
     ],
