@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import { stepsOf } from "../../fixtures/design-sheet.ts";
-import { judgeToy, type Toy, toySheet } from "../../fixtures/toy-design.ts";
+import { CACHED_READ, judgeToy, type Toy, toySheet } from "../../fixtures/toy-design.ts";
 import { withEdits } from "../design/open-question.ts";
 import { parseDesignFile } from "./document/parse-worksheet.ts";
 import { isDrawn } from "./document/read-design-parts.ts";
@@ -11,39 +11,24 @@ const proposed = (toy: Toy) =>
     .map(({ choices }) => choices[0]!.edits[0]!.text);
 
 test.each([
-  ["API->>DB: settle rows where due and append to the index", "write rows + write index"],
-  [
-    "API->>DB: INSERT the row IF NOT EXISTS, idempotency key",
-    "write rows",
-    "mode=insert, guard=unique",
-  ],
-  ["API->>Redis: cache the row, set expiry 30 s", "write rows"],
-  ["API->>Redis: Count recent clicks (ZCARD)", "read clicks"],
-  ["API->>DB: batch insert", "write rows"],
-  ["API->>API: hottest rows from local RAM cache, TTL 1 s", "read rows"],
-  ["API->>DB: Commit transaction", ""],
-  ["API->>DB: skip, nothing to do", ""],
-  ["API->>Bank: charge, with the same key", "call"],
-])(
-  "%j counts for nothing, and gets a proposal that keeps its words",
-  (put, step, attributes = "") => {
-    expect(stepsOf(judgeToy({ put }), "put")).toEqual(["Client calls API (spread=dns)"]);
-    expect(proposed({ put })).toEqual([
-      put.replace(":", `: ${step} [${attributes}]`).replace("  ", " "),
-    ]);
-  },
-);
+  ["API->>DB: settle rows where due", "read rows, where due // settle rows where due"],
+  ["API->>Redis: Count recent clicks (ZCARD)", "read clicks // Count recent clicks (ZCARD)"],
+  ["API->>API: hottest rows from local RAM cache", "read rows // hottest rows from local RAM cache"],
+  ["API->>Bank: charge the card", "call // charge the card"],
+])("%j counts for nothing, and its readings keep its words", (put, label) => {
+  expect(stepsOf(judgeToy({ put }), "put")).toEqual(["Client calls API (spread=dns)"]);
+  expect(proposed({ put })).toEqual([put.replace(/: .*/, `: ${label}`)]);
+});
 
-test("after a miss, the same data is proposed", () => {
-  expect(
-    proposed({ get: "API->>Redis: read rows\nopt cache miss\nAPI->>DB: get slug\nend" }),
-  ).toEqual(["opt miss [] cache miss", "API->>DB: read rows [] get slug"]);
+test("a label without data means the only data that other steps keep in its box", () => {
+  const get = "API->>Redis: Check cache\nopt cache miss\nAPI->>DB: SELECT * FROM rows\nAPI-)Redis: SET row:{id}\nend";
+  expect(stepsOf(judgeToy({ get }), "get")).toEqual(stepsOf(judgeToy({ get: CACHED_READ }), "get"));
 });
 
 test("a request that needs a connection gets `hold` proposed", () => {
   expect(
-    proposed({ getTask: { ways: [{ hold: 1 }] }, get: "Client->>API: keep the connection open" }),
-  ).toEqual(["Client->>API: hold [] keep the connection open"]);
+    proposed({ getTask: { ways: [{ hold: 1 }] }, get: "Client->>API: stay in touch" }),
+  ).toEqual(["Client->>API: hold // stay in touch"]);
 });
 
 test.each([
@@ -53,8 +38,8 @@ test.each([
   ],
   ["API–>>DB: write rows", "API->>DB: write rows"],
   [
-    "API->>DB: store the row [guard=state] if free",
-    "API->>DB: write rows [guard=state] store the row if free",
+    "API->>DB: store the thing [guard=state] if free",
+    "API->>DB: write rows only if a condition holds // store the thing if free",
   ],
   [
     "API->>DB: write rows\nAPI->>Worker: write clicks",

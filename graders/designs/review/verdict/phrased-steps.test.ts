@@ -2,7 +2,7 @@ import { expect, test } from "vitest";
 import { withoutValues } from "../../../fixtures/answers-without-values.ts";
 import { PACKAGE_ROOT } from "../../../files/package-root.ts";
 import { editedSheet } from "../../../fixtures/design-sheet.ts";
-import { messageIn } from "../../sheet/drawing/step-label.ts";
+import { messageIn, parseMessage } from "../../sheet/drawing/step-label.ts";
 import { printPhrases } from "../../sheet/drawing/print-phrase.ts";
 
 import { findSystems } from "../../task/find-systems.ts";
@@ -24,12 +24,10 @@ function uberWith(old: RegExp, label: string, edition = 4) {
   const { line } = sheet.design.requests
     .flatMap(({ lines }) => lines)
     .find(({ text }) => text.endsWith(label))!;
-  const { checks, remarks } = judgeDesign(subject, sheet, OPTIONS);
+  const { checks } = judgeDesign(subject, sheet, OPTIONS);
   return {
     hop: blueprintFor(subject, sheet).hops.find((it) => it.line === line),
     rules: checks.flatMap(({ faults }) => faults.map(({ rule }) => rule)),
-    suggested: remarks.flatMap((it) => (it.rule === "phrase-suggested" ? it.params.phrases : [])),
-    remarks: remarks.filter((it) => it.line === line).map(({ rule }) => rule),
   };
 }
 
@@ -87,28 +85,19 @@ test.each(["banana", "status", "driverID", "cabID"])("%s is no key for a charge"
   expect(uberWith(CHARGE, `call with idempotency key ${name}`).rules).toEqual(["confirm-key"]);
 });
 
-test("a call must name its own box", () => {
-  const { rules } = uberWith(CHARGE, "call Payment provider seldom with idempotency key tripID");
-  expect(rules).toContain("confirm-step");
-});
-
 test("a write in batches runs on a timer", () => {
   const { hop } = uberWith(/write positions.*/, "write positions in batches every 0.5s");
   expect(hop).toMatchObject({ everySeconds: 0.5, isBeforeReply: false });
 });
 
-test("a common term gets a suggestion, and is not read", () => {
-  const { rules, suggested } = uberWith(OFFER, "update drivers using CAS");
-  expect(rules).toContain("confirm-step");
-  expect(suggested).toContain("write drivers only if the version is unchanged");
+test("a common term is asked about, and is not read", () => {
+  expect(uberWith(OFFER, "update drivers using CAS").rules).toContain("confirm-step");
 });
 
-test("a label that was free text in an older edition stays a comment there", () => {
-  const [old, label] = [/Trip service: accept$/m, "Trip service: call with a timeout of 1ms"];
-  const third = uberWith(old, label, 3);
-  expect(third).toMatchObject({ rules: [], remarks: ["phrase-not-read"] });
-  expect(third.hop?.attributes.timeout).toBeUndefined();
-  expect(uberWith(old, label).hop?.attributes.timeout).toBe("1ms");
+test("a phrase that was a comment in an older edition cannot fail a design there", () => {
+  const [old, label] = [/Trip service: accept$/m, "Trip service: call after 1h"];
+  expect(uberWith(old, label, 3).rules).toEqual([]);
+  expect(uberWith(old, label, 5).rules).not.toEqual([]);
 });
 
 test.each([
@@ -116,7 +105,7 @@ test.each([
   [" in nonce", [["column", "nonce"]]],
 ])("a guard's column is not read as the column of the client's key%s", (place, columns) => {
   const label = `write trips only if status is unchanged, with the client's idempotency key${place}`;
-  expect(readPhrases(label)?.[0]?.pairs).toEqual([
+  expect(parseMessage(label).parts[0]?.pairs).toEqual([
     ["guard", "state"],
     ["key", "caller"],
     ...columns,

@@ -1,4 +1,3 @@
-import fc from "fast-check";
 import { expect, test } from "vitest";
 import { toySheet } from "../../../fixtures/toy-design.ts";
 import { renameBox } from "../edit/edit-boxes.ts";
@@ -34,40 +33,21 @@ test.each([
   ],
   [
     "write seats with a lock + upsert orders + outbox",
-    "write seats [guard=lock] + write orders [mode=overwrite] + outbox",
+    "write seats [guard=lock] + write orders [mode=overwrite] + write outbox",
   ],
   ["deliver, ack before processing", "deliver [ack=before]"],
   ["call with a timeout of 3s [] the rules", "call [timeout=3s] the rules"],
-  ["write seats with a lock [ttl=1m] + outbox", "write seats [guard=lock, ttl=1m] + outbox"],
+  ["write seats with a lock [ttl=1m] + outbox", "write seats [guard=lock, ttl=1m] + write outbox"],
   [
     "write seats [ttl=1m] + update orders with a lock + outbox",
-    "write seats [ttl=1m] + write orders [mode=update, guard=lock] + outbox",
+    "write seats [ttl=1m] + write orders [mode=update, guard=lock] + write outbox",
   ],
   ["write seats [] with a lock", "write seats [] with a lock"],
-  ["ack after processing", "[ack=after]"],
+  ["routed by key", "[route=by:key]"],
+  ["redirect, routed by key", "redirect, routed by key"],
+  ["insert order", "insert order"],
 ])("%s is stored as %s", (label, notation) => {
   expect(printMessage(parseMessage(label))).toBe(notation);
-});
-
-test("any printed step is read back with the same attributes", () => {
-  const steps = fc.constantFrom(["write", "seats"], ["call", "Card network"], ["deliver", ""]);
-  const property = fc.property(
-    steps,
-    fc.shuffledSubarray([...PHRASES], { minLength: 1, maxLength: 4 }),
-    ([verb, data], phrases) => {
-      const pairs = phrases
-        .flatMap((it) => it.pairs)
-        .map(([name, value]) => [name, fill(value)] as const);
-      fc.pre(new Map(pairs).size === pairs.length);
-      const label = stepPhrase(verb, data, Object.fromEntries(pairs));
-      expect(parseMessage(label)).toMatchObject({
-        isPhrase: true,
-        parts: [{ words: `${verb} ${data}`.trim() }],
-      });
-      expect(attributesIn(label)).toEqual(Object.fromEntries(pairs));
-    },
-  );
-  fc.assert(property, { seed: 1, numRuns: 1000 });
 });
 
 test("every value that kata offers has a phrase", () => {

@@ -5,7 +5,7 @@ import type { Doubt } from "../reader/reading.ts";
 import { isAccess } from "../reader/verb-table.ts";
 import type { Call } from "./call.ts";
 import { messageOf, type ReadLabel } from "./read-labels.ts";
-import { KEEPS_RELEASED_GRADES, releasedMessage } from "./released-label.ts";
+import { KEEPS_RELEASED_GRADES, releasedSteps } from "./released-label.ts";
 import { type TypedStep, typedSteps } from "./typed-steps.ts";
 
 /** What a call's label counts as in the worksheet's edition. */
@@ -17,6 +17,8 @@ export interface ReadSteps {
   readonly doubt: Doubt | undefined;
   /** Whether `steps` or `timing` rest on words that 0.7.0 dropped, in an edition that 0.7.0 had. */
   readonly isNewlyRead: boolean;
+  /** Whether the label is a response if a caller is waiting for one, whatever operation it seems to name. */
+  readonly mayBeReply: boolean;
 }
 
 export interface StepContext {
@@ -35,17 +37,13 @@ export function readSteps(call: Call, label: ReadLabel, context: StepContext): R
   const { assignment, asReleased, isData } = context;
   const now = stepsNow(call, label, context);
   if (!isInForce(KEEPS_RELEASED_GRADES, assignment.edition)) return now;
-  const released = typedSteps(
-    call,
-    releasedMessage(call, label.around, assignment, isData),
-    assignment.task,
-  );
-  if (released === undefined) return now;
+  const released = releasedSteps(call, assignment, isData);
+  if (released === undefined) return { ...now, mayBeReply: true };
   const isSame = now.steps !== undefined && now.timing.size === 0 && areSame(now.steps, released);
-  if (isSame) return now;
+  if (isSame) return { ...now, mayBeReply: false };
   const isNewlyRead = now.steps !== undefined;
   if (isNewlyRead && !asReleased.has(call.line)) return { ...now, isNewlyRead };
-  return { steps: released, timing: NO_TIMING, doubt: now.doubt, isNewlyRead };
+  return { steps: released, timing: NO_TIMING, doubt: now.doubt, isNewlyRead, mayBeReply: false };
 }
 
 function stepsNow(
@@ -66,10 +64,18 @@ function stepsNow(
       attributes: dropsStatus ? others : step.attributes,
     };
   });
+  // A CDN's origin answers with any words, such as "cache the image".
+  const mayBeReply = call.to.kind === "cdn" && parts.every((it) => !it.hasOwnVerb);
   const doubt =
     doubts[0] ??
     (steps === undefined ? { about: "operation", words: call.text, part: 0 } : undefined);
-  return { steps, timing: steps === undefined ? NO_TIMING : timing, doubt, isNewlyRead: false };
+  return {
+    steps,
+    timing: steps === undefined ? NO_TIMING : timing,
+    doubt,
+    isNewlyRead: false,
+    mayBeReply,
+  };
 }
 
 function areSame(a: readonly TypedStep[], b: readonly TypedStep[]): boolean {

@@ -5,12 +5,13 @@ import { DATA_NAME } from "../../text/data-name.ts";
 import { memoized } from "../../text/memoized.ts";
 import { PHRASES, SLOT, WRITE_STEP, WRITE_VERBS } from "../phrases/phrase-table.ts";
 import { needsOperation } from "../reader/arrow.ts";
-import { inExactForm, splitAtBrackets } from "../reader/brackets.ts";
-import { readLabel } from "../reader/read-label.ts";
-import type { Surroundings } from "../reader/reading.ts";
+import { inExactForm, type Pairs, splitAtBrackets } from "../reader/brackets.ts";
+import { phraseAt } from "../reader/match-phrase.ts";
+import { tokenize } from "../reader/tokenize.ts";
 import type { Call } from "./call.ts";
-import { messageOf } from "./read-labels.ts";
-import { type ParsedMessage, printMessage } from "./step-label.ts";
+
+import { type MessagePart, type ParsedMessage, printMessage } from "./step-label.ts";
+import { callsTarget, type TypedStep, typedSteps } from "./typed-steps.ts";
 
 /* Tells which part of a label kata 0.7.0 read, because a worksheet that passed then must still pass. It is frozen. */
 
@@ -27,7 +28,7 @@ const SLOTS: Readonly<Record<string, string>> = {
   percent: String.raw`[\d.]+%`,
 };
 const WITH_DATA = ["read", "write", "delete", "work", ...WRITE_VERBS.keys()].join("|");
-const OPERATION = `(?:${WITH_DATA}) ${DATA_NAME}|call(?: ${DATA_NAME}){0,4}|send|deliver|ack|relay|hold|push`;
+const OPERATION = `(?:${WITH_DATA}) ${DATA_NAME}|call(?: ${DATA_NAME}){0,4}?|send|deliver|ack|relay|hold|push`;
 const PHRASE = PHRASES.filter(({ pairs }) => !LATER_ATTRIBUTES.includes(pairs[0]?.[0] ?? ""))
   .map(({ text }) =>
     text
@@ -36,7 +37,7 @@ const PHRASE = PHRASES.filter(({ pairs }) => !LATER_ATTRIBUTES.includes(pairs[0]
       .replace(SLOT, (_, slot: string) => SLOTS[slot] ?? ""),
   )
   .join("|");
-const PHRASED_PART = new RegExp(`^(?: (?:${OPERATION}))?(?:,? (?:and )?(?:${PHRASE}))+$`, "iu");
+const PHRASED_PART = new RegExp(`^(?: (${OPERATION}))??((?:,? (?:and )?(?:${PHRASE}))+)$`, "iu");
 const BARE_PART = new RegExp(`^(?:${OPERATION}|${DATA_NAME}|)$`, "iu");
 /** A condition that the row is still unclaimed. 0.7.0 read its column, and dropped its value. */
 const STILL_FREE =
@@ -52,25 +53,27 @@ const EXACT_START = /^(?:read|write|delete|work) +\p{L}[\p{L}\p{M}\w]* *\+/iu;
 const ANY_PLUS = / \+ |(?<!\+)\+(?= *\p{L})/u;
 
 /**
- * A label as 0.7.0 read it: its brackets, and its phrases only if it had no other word.
+ * A call's steps as 0.7.0 read them: from brackets, and from phrases only if the label had no other word. Undefined if
+ * 0.7.0 asked about the label, or took it for a response.
  * @param isData whether a word names a table or the problem's data
  */
-export function releasedMessage(
+export function releasedSteps(
   call: Call,
-  around: Surroundings,
-  { edition }: Assignment,
+  { edition, task }: Assignment,
   isData: (name: string) => boolean,
-): ParsedMessage {
+): TypedStep[] | undefined {
   const isFourth = isInForce(PHRASES_ON_ANY_ARROW, edition);
   const text = isFourth ? withoutSynonyms(call) : call.text;
   const takesPhrases = isFourth || (needsOperation(call) && call.arrow !== "dotted");
-  const written = isFourth ? withLaterPhrases(inBrackets(text)) : inBrackets(text);
-  if (takesPhrases && isAllPhrases(written)) {
-    const label = printMessage(written).replace(STILL_FREE, "only if $1 is unchanged");
-    const reading = readLabel(label, around);
-    if (reading.ignored.length + reading.doubts.length === 0) return messageOf(reading);
-  }
-  return withWriteVerbs(call, inBrackets(text), isFourth, isData);
+  const phrased = takesPhrases
+    ? inPhrases(isFourth ? withLaterPhrases(inBrackets(text)) : inBrackets(text))
+    : undefined;
+  const steps = phrased && typedSteps(call, phrased, task);
+  // The phrases counted only if their operation fits the arrow.
+  const words = phrased?.parts.map((part) => part.words).join(" + ") ?? "";
+  const isPlainCall = words === "" || words === "call" || callsTarget(call, words);
+  if (steps !== undefined && (isPlainCall || steps[0]?.operation !== undefined)) return steps;
+  return typedSteps(call, withWriteVerbs(call, inBrackets(text), isFourth, isData), task);
 }
 
 const inBrackets: (text: string) => ParsedMessage = memoized((text): ParsedMessage => {
@@ -89,27 +92,51 @@ function withLaterPhrases(message: ParsedMessage): ParsedMessage {
   if (!message.comment.startsWith("+")) return message;
   const later = withLaterPhrases(inBrackets(message.comment.slice(1)));
   const parts = [...message.parts, ...later.parts];
-  return isAllPhrases(later) && parts.every(({ words }) => words !== "")
+  return inPhrases(later) !== undefined && parts.every(({ words }) => words !== "")
     ? { ...later, parts }
     : message;
 }
 
-function isAllPhrases({ parts }: ParsedMessage): boolean {
-  const texts = parts.flatMap(({ words }) =>
-    words
+/** A message with its phrases as attributes. Undefined if it has no phrase, or any word that belongs to none. */
+function inPhrases({ parts, comment }: ParsedMessage): ParsedMessage | undefined {
+  const read: MessagePart[] = [];
+  let hasPhrase = false;
+  for (const { words, pairs } of parts) {
+    const pieces = words
       .replace(/\s+/g, " ")
       .replace(/\.$/, "")
-      .split(/ ?\+ ?/),
-  );
-  const phrased = texts.filter(hasOnlyPhrases);
-  return (
-    phrased.length > 0 && texts.every((text) => phrased.includes(text) || BARE_PART.test(text))
-  );
+      .split(/ ?\+ ?/);
+    for (const [at, piece] of pieces.entries()) {
+      const phrased = phrasedPart(piece);
+      if (phrased === undefined && !BARE_PART.test(piece)) return undefined;
+      const own = [...(phrased?.pairs ?? []), ...((at === pieces.length - 1 && pairs) || [])];
+      read.push({ words: inExactForm(phrased?.words ?? piece), pairs: own });
+      hasPhrase ||= phrased !== undefined;
+    }
+  }
+  return hasPhrase ? { parts: read, comment } : undefined;
 }
 
-const hasOnlyPhrases = memoized((text) =>
-  PHRASED_PART.test(` ${text.replaceAll("’", "'").replace(STILL_FREE, "only if $1 is unchanged")}`),
-);
+const phrasedPart = memoized((text): MessagePart | undefined => {
+  const exact = text.replaceAll("’", "'").replace(STILL_FREE, "only if $1 is unchanged");
+  const [, words = "", clauses] = PHRASED_PART.exec(` ${exact}`) ?? [];
+  if (clauses === undefined) return undefined;
+  const tokens = tokenize(clauses);
+  const pairs: Pairs[number][] = [];
+  for (let at = 0; at < tokens.length;) {
+    const phrase = phraseAt(tokens, at, "");
+    pairs.push(...(phrase?.pairs ?? []));
+    at = phrase?.end ?? at + 1;
+  }
+  // Beside a client's key, `column` names that key's column, so a guard's column was dropped.
+  const hasClientKey = new Map(pairs).get("key") === "caller";
+  return {
+    words,
+    pairs: pairs.filter(
+      ([name], at) => !hasClientKey || name !== "column" || pairs[at - 1]?.[0] !== "guard",
+    ),
+  };
+});
 
 function withoutSynonyms({ from, to, text }: Call): string {
   if (from.capacity.role === "store") return text.replace(CDC, "relay");

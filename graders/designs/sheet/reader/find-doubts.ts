@@ -95,7 +95,7 @@ function isSecondVerb(statement: Statement, at: number, verb: string): boolean {
 function isAboutCaching(statement: Statement, at: number): boolean {
   if (!CACHING.has(statement.stemAt(at))) return false;
   const isTime = ({ kind, stem }: Token): boolean =>
-    kind === "duration" || ["forever", "browser", "control"].includes(stem);
+    kind === "duration" || (["forever", "browser", "control"].includes(stem) && stem !== statement.stemAt(at));
   return statement
     .openIn(statement.clauseAround(at))
     .some((it) => isTime(statement.tokens[it] as Token));

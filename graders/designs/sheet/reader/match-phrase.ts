@@ -1,4 +1,5 @@
 import { durationSeconds } from "../../quantity/units.ts";
+import { lastWord } from "../../text/names.ts";
 import { type Phrase, PHRASES, phrasesIn, SLOT } from "../phrases/phrase-table.ts";
 import { SKIPS_BIGGEST, TIMING } from "../phrases/timing-phrases.ts";
 import { SPELLINGS } from "./spelling-table.ts";
@@ -123,7 +124,10 @@ function fillSlot(
 ): Filled | undefined {
   const token = tokens[at];
   if (slot === undefined || token === undefined) return undefined;
-  if (slot === "column") return columnAt(tokens, at);
+  if (slot === "column" || slot === "id") {
+    const column = columnAt(tokens, at);
+    return slot === "column" || lastWord(column?.value ?? "") === "id" ? column : undefined;
+  }
   const value =
     slot === "number" || slot === "percent" ? countIn(token, slot) : timeIn(token, slot);
   return value === undefined ? undefined : { end: at + 1, value };

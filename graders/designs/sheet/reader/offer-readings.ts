@@ -69,7 +69,7 @@ function changesFor(doubt: Doubt, part: ReadPart, around: Surroundings): Change[
     case "condition":
       return conditions(doubt, part, around);
     case "words":
-      return [...furtherParts(doubt, part, around), ...phrases(doubt, part, around), comment];
+      return [...furtherParts(doubt, part, around), ...phrases(doubt, part, around), ...noStep(doubt, part), comment];
   }
 }
 
@@ -150,6 +150,12 @@ function conditions(doubt: Doubt, part: ReadPart, around: Surroundings): Change[
   ];
 }
 
+/** In "don't write the link", the negation may cancel the whole operation. */
+function noStep({ words }: Doubt, { verb }: ReadPart): Change[] {
+  const isNegated = tokenize(words).some(({ stem }) => ["not", "never", "skip"].includes(stem));
+  return isNegated && verb !== "" ? [{ operation: { verb: "", data: "" }, meaning: MEANINGS[""] ?? "" }] : [];
+}
+
 /** A second verb or a second table may be a further operation, or the step's only one. */
 function furtherParts({ words }: Doubt, part: ReadPart, around: Surroundings): Change[] {
   if (!isAccess(part.verb)) return [];
@@ -183,6 +189,7 @@ function phrases(
 ): Change[] {
   const verb = stated || (around.kind === "delivery" ? "deliver" : "call");
   const tokens = tokenize(words);
+  if (tokens.every(({ stem }) => NEGATING.has(stem))) return [];
   const searched = tokens.map(({ text }) => text).join(" ");
   const columns = dataNamed(around, data)?.columns ?? [];
   const found = findPhrases(searched, { verb, data: "" }, columns, OFFERED_PHRASES);
@@ -199,7 +206,10 @@ function phrases(
     );
     const pairs = [...(parts[0]?.attributes ?? []), ...timing];
     const meaning = found.find((it) => it.clause === clause)?.technique ?? "";
-    if (doubts.length === 0 && pairs.length > 0) changes.push({ pairs, meaning });
+    const amounts = pairs.map(([, value]) => value).filter((it) => durationSeconds(it) !== undefined);
+    const usesAmountTwice = new Set(amounts).size < amounts.length;
+    const fitsReply = around.kind !== "client" || !around.isDotted || pairs.every(([name]) => name === "browser");
+    if (doubts.length === 0 && pairs.length > 0 && !usesAmountTwice && fitsReply) changes.push({ pairs, meaning });
   }
   return changes.slice(0, MAX_PHRASES);
 }

@@ -5,6 +5,9 @@ import type { Statement } from "./statement.ts";
 import { isAccess } from "./verb-table.ts";
 import { CONDITIONS, NEGATING, REASONS, TIMED } from "./word-lists.ts";
 
+/** What the label of a response can say. In "429, retry after 5s", the words are only its content. */
+const REPLY_ATTRIBUTES = new Set(["ttl", "browser", "route"]);
+
 /**
  * Reads the phrases, values and conditions among the open tokens. The longest reading at a token wins.
  * @param verb the operation, or `call` or `reply` for a label without one
@@ -57,6 +60,7 @@ function clauseAt(
   )
     return values;
   if (isAdjective(statement, start, end, verb)) return values;
+  if (verb === "reply" && !phrase.pairs.some(([name]) => REPLY_ATTRIBUTES.has(name))) return undefined;
   return { start, end, apply: () => statement.state(phrase.pairs, { start, end }) };
 }
 

@@ -1,7 +1,7 @@
 import { conditionValue } from "./brackets.ts";
 import { phraseAt } from "./match-phrase.ts";
 import type { Span, Statement } from "./statement.ts";
-import { CONDITIONS, FAILING, MISSING, NEGATING } from "./word-lists.ts";
+import { ASKING, CONDITIONS, FAILING, MISSING, NEGATING } from "./word-lists.ts";
 
 /* Reads the conditions that decide whether a whole step runs. */
 
@@ -21,6 +21,11 @@ export function readOpeningCondition(statement: Statement): void {
 export function readLaterCondition(statement: Statement, at: number, operation: string): boolean {
   const first = at + Number(statement.stemAt(at) === "only");
   if (!CONDITIONS.has(statement.stemAt(first))) return false;
+  // In "check if the seat is free", the step asks the question, and does not depend on its answer.
+  if (ASKING.has(statement.stemAt(at - 1))) {
+    statement.ignore(at);
+    return false;
+  }
   const quoteStart = (statement.tokens[first]?.end ?? 0) + 1;
   const [quoted, words = ""] = /^"([^"]+)"/.exec(statement.text.slice(quoteStart)) ?? [];
   if (quoted !== undefined && statement.stemAt(first) === "if") {

@@ -142,7 +142,7 @@ function endsNounPhrase(
   const next = statement.tokens[end];
   if (next?.kind !== "word" || !statement.isOpen(end) || next.followsArticle) return true;
   const isColumn = findName(dataNamed(around, name)?.columns ?? [], next.text) !== undefined;
-  const isValue = next.text === next.text.toUpperCase();
+  const isValue = next.text === next.text.toUpperCase() || next.stem === "exist";
   const isContainer = CONTAINERS.has(next.stem) && next.stem !== "item";
   return (
     isColumn ||

@@ -4,7 +4,7 @@ import type { ReadVerb } from "./read-verb.ts";
 import type { Doubt, ReadPart, Reading, Surroundings } from "./reading.ts";
 import { splitLabel, type WrittenStatement } from "./split-label.ts";
 import { GUARD_COLUMN } from "./statement.ts";
-import { isAccess } from "./verb-table.ts";
+import { isAccess, VERBS } from "./verb-table.ts";
 
 /*
  * The grammar of a step's label. Articles, quotes, inflection and letter case do not matter.
@@ -52,7 +52,11 @@ export function readLabel(label: string, around: Surroundings): Reading {
     else parts.push(partOf(current, attributes, index));
     const part = parts.length - 1;
     const missing = isMoreOfLast ? undefined : missingIn(current, written, around, part);
-    if (missing !== undefined) doubts.push({ about: missing, words: current.leftover, part });
+    // No delivery can also delete, so `deliver + delete clicks` needs an answer.
+    const namesOwnVerb = VERBS.get(statement.stemAt(0))?.form === "own" && verb.word === undefined;
+    if (isMoreOfLast && last.hasOwnVerb && namesOwnVerb)
+      doubts.push({ about: "words", words: written.words, part });
+    else if (missing !== undefined) doubts.push({ about: missing, words: current.leftover, part });
     else ignored.push(...statement.ignoredRuns());
     for (const doubt of statement.doubts)
       doubts.push({ about: doubt.about, words: statement.textOf(doubt), part });

@@ -5,7 +5,7 @@ import type { Surroundings } from "./reading.ts";
 import type { Statement } from "./statement.ts";
 import { stemFor } from "./tokenize.ts";
 import { isAccess, type Operation, type Verb, VERBS } from "./verb-table.ts";
-import { CONNECTIONS, MEMORY, MESSAGES, OPENING } from "./word-lists.ts";
+import { ALSO_NOUNS, CONNECTIONS, MEMORY, MESSAGES, OPENING } from "./word-lists.ts";
 
 /** What a statement's verb means between the step's two boxes. */
 export interface ReadVerb {
@@ -87,12 +87,24 @@ function firstVerb(statement: Statement, { data, operations }: Surroundings): Wo
     }
     const [token, verb] = [tokens[at], VERBS.get(statement.stemAt(at))];
     if (token === undefined || verb === undefined || token.depth > 0 || at < phraseEnd) continue;
-    const isNoun = token.followsArticle || PREPOSITIONS.has(statement.stemAt(at - 1));
+    const startsClause = at === open[0] || statement.clauseAround(at).start === at || isCompound(statement, at - 1);
+    const isNoun =
+      token.followsArticle ||
+      PREPOSITIONS.has(statement.stemAt(at - 1)) ||
+      (ALSO_NOUNS.has(token.stem) && !startsClause);
     const isTable =
       findName(names, token.text) !== undefined && (at !== open[0] || isPluralNoun(statement, at));
-    if (!isNoun && !isTable && tokens[at + 1]?.kind !== "operator") return { at, verb };
+    if (!isNoun && !isTable && !isCompound(statement, at) && tokens[at + 1]?.kind !== "operator") return { at, verb };
   }
   return undefined;
+}
+
+/** In "cache lookup" and "cache update", the second word is the operation. */
+function isCompound(statement: Statement, at: number): boolean {
+  const after = statement.tokens[at + 2];
+  const hasObject = after?.kind === "word" && !PREPOSITIONS.has(after.stem);
+  const isAction = ["lookup", "check", "read", "write", "update", "get", "set", "delete"].includes(statement.tokens[at + 1]?.text.toLowerCase() ?? "");
+  return statement.stemAt(at) === "cach" && isAction && !hasObject;
 }
 
 /** Whether a first word such as "posts" names data: it is a plural, and no name follows. */

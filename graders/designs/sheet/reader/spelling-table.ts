@@ -1,6 +1,7 @@
 /**
  * Other spellings of the phrases, by operations. Rows of: pattern | attributes.
  * In a pattern, `a/b` is either word, `a?` is optional, and a slot such as `{duration}` takes a value.
+ * `{id}` takes a column whose name ends in "ID", and `{period}` a duration or a bare unit.
  * A row without attributes is understood, and changes nothing.
  */
 export const SPELLINGS: Readonly<Record<string, string>> = {
@@ -43,7 +44,8 @@ export const SPELLINGS: Readonly<Record<string, string>> = {
     with? acks = 0 | ack=none
     with? acks = all | ack=stored
     keyed/partitioned by/on {column} | route=by:{column}
-    with? partition key =/: {column} | route=by:{column}`,
+    with? partition key =/: {column} | route=by:{column}
+    key =/: {id} | route=by:{id}`,
   deliver: `
     and? commit/acknowledge offset? after processing | ack=after
     and? commit/acknowledge offset? before processing | ack=before`,
@@ -65,6 +67,8 @@ export const SPELLINGS: Readonly<Record<string, string>> = {
     with? max? retries =/: {number} | retries={number}
     with? not retry | retries=0
     with? {column} as idempotency key | key=by:{column}
+    with? idempotency key =/:? {id} | key=by:{id}
+    with? idempotency_key =/: {id} | key=by:{id}
     idempotent/dedupe/deduplicate/dedup on/by {column} | key=by:{column}
     and? stop/return on/after/if/at duplicate/conflict | onConflict=stop
     and? continue on/after/if duplicate/conflict | onConflict=continue

@@ -19,6 +19,8 @@ export interface Token {
 }
 
 const ARTICLES = new Set(["a", "an", "the", "its", "their", "our"]);
+/** What follows an article. In `write a with a lock`, "a" is a name. */
+const BEFORE_NOUN = /^ (?!(?:with|without|and|only|as|in) |\+)/i;
 const NEGATIONS = new Set(["no", "dont", "cannot"]);
 const SPELLED_NUMBERS = "one two three four five six seven eight nine ten".split(" ");
 /** Names that take a value after a colon, as in `TTL:60s`, and so never start a Redis key. */
@@ -62,8 +64,7 @@ export const tokenize: (text: string) => readonly Token[] = memoized((text) => {
   for (const { 0: written, index: start, groups = {} } of text.matchAll(TOKEN)) {
     const kind = KINDS.find((it) => groups[it] !== undefined) ?? "mark";
     const end = start + written.length;
-    // "A" alone can be a name, as in `write a`.
-    if (ARTICLES.has(written.toLowerCase()) && text[end] === " ") {
+    if (ARTICLES.has(written.toLowerCase()) && BEFORE_NOUN.test(text.slice(end))) {
       followsArticle = true;
       continue;
     }

@@ -10,6 +10,9 @@ export const NEGATING: ReadonlySet<string> = stemSet(`
 /** Words that start a condition. */
 export const CONDITIONS: ReadonlySet<string> = stemSet("if unless when whenever upon");
 
+/** After these verbs, "if" starts a question. */
+export const ASKING: ReadonlySet<string> = stemSet("check see ask verify determine test validate");
+
 /** Words that decide whether or when a step at a store, a queue or a provider runs. kata asks about them. */
 export const LOGIC: ReadonlySet<string> = stemSet(`
   only except otherwise else while until once after before already still rollback`);
@@ -31,7 +34,7 @@ export const TIMED: ReadonlySet<string> = stemSet(
 );
 
 /** Words for how long a client keeps a response. */
-export const CACHING: ReadonlySet<string> = stemSet("cache cacheable ttl age expire keep");
+export const CACHING: ReadonlySet<string> = stemSet("cache cacheable ttl age browser");
 
 /** Words that start a reason or a rejected option. The rest of their clause is ignored. */
 export const REASONS: readonly (readonly string[])[] = [
@@ -47,6 +50,11 @@ export const REASONS: readonly (readonly string[])[] = [
 export const CONTAINERS: ReadonlySet<string> = stemSet(`
   row record entry item document doc object data info detail metadata value key id list table collection
   bucket set cache db database store storage redis memory result`);
+
+/** Verbs that are nouns unless they start a clause, as "cache" is in "hot rows from the local cache". */
+export const ALSO_NOUNS: ReadonlySet<string> = stemSet(
+  "cache store index log record list queue set post mark load",
+);
 
 /** Words that end a name. */
 export const FUNCTION_WORDS: ReadonlySet<string> = stemSet(`

@@ -1,0 +1,112 @@
+import { describe, expect, test } from "vitest";
+import { inBrackets, readStep } from "../../../fixtures/read-step.ts";
+
+function expectReading(line: string, expected: string) {
+  const reading = readStep(line);
+  expect(reading.doubts).toEqual([]);
+  expect(inBrackets(reading)).toBe(expected);
+}
+
+describe("a line with one reading needs no confirmation", () => {
+  test.each([
+    ["insert into links", "write links [mode=insert]"],
+    ["INSERT INTO app.clicks (id, at)", "write clicks [mode=insert]"],
+    ["INSERT INTO orders (id, status) VALUES (?, 'new') ON CONFLICT (id) DO NOTHING", "write orders [guard=unique, mode=insert, set=id:?&status:new]"],
+    ["insert into users on conflict do update", "write users [mode=overwrite]"],
+    ["SELECT id, lock FROM seats WHERE seat_id = $1 FOR UPDATE", "read seats [guard=lock, where=seat_id:?]"],
+    ["SELECT * FROM tweets ORDER BY id DESC LIMIT 20", "read tweets"],
+    ["UPDATE seats SET state='taken' WHERE seat_id='9C'", "write seats [mode=update, set=state:taken, where=seat_id:9C]"],
+    ["update seats set holder = :me where holder is null", "write seats [mode=update, set=holder:?, where=holder:null]"],
+    ["UPDATE orders SET version = version + 1 WHERE version = ?", "write orders [mode=update, set=version:?, where=version:?]"],
+    ["UPDATE orders SET attempts = attempts + 1 WHERE id = ? AND attempts<5", "write orders [column=attempts, guard=state, if=attempts<5, mode=add, set=attempts:?, where=id:?]"],
+    ["UPDATE orders SET status = 'x' WHERE attempts<5", "write orders [if=attempts<5, mode=update, set=status:x]"],
+    ["UPDATE orders SET status = 'x' WHERE status = 'a' OR status = 'b'", "write orders [column=status, guard=state, if=status = 'a' OR status = 'b', mode=update, set=status:x]"],
+    ["DELETE FROM orders WHERE id IN (1, 2)", "delete orders [if=id IN (1, 2)]"],
+    ["read tweets where sent = false", "read tweets [where=sent:false]"],
+    ["BEGIN; INSERT INTO orders; INSERT INTO outbox; COMMIT", "write orders [mode=insert] + write outbox [mode=insert]"],
+    ["write links [key=caller] + INSERT INTO outbox", "write links [key=caller] + write outbox [mode=insert]"],
+  ])("SQL: %s", (label, expected) => expectReading(`API->DB: ${label}`, expected));
+
+  test.each([
+    ["SET link:{key} NX EX 60", "write links [guard=unique, mode=insert, ttl=60s]"],
+    ["GET link:{key}", "read links"],
+    ["GET user:{id}:feed", "read feeds"],
+    ["SET lock:seat:12 me NX PX 500", "write lock [guard=unique, mode=insert, ttl=500ms]"],
+    ["SETEX session:1 3600 token", "write session [ttl=3600s]"],
+    ["ZINCRBY scores 10 player", "write scores [guard=atomic, mode=add]"],
+    ["DEL link:abc", "delete links"],
+    ["PUBLISH chat:1 hello", "send"],
+    ["Check cache", "read links"],
+    ["Cache lookup", "read links"],
+    ["Cache the result (TTL: 60s)", "write links [ttl=60s]"],
+  ])("Redis: %s", (label, expected) => expectReading(`API->Redis: ${label}`, expected));
+
+  test.each([
+    ["API->DB: Get user by email", "read users"],
+    ["API->DB: check if the user exists", "read users"],
+    ["API->DB: read the user's feed", "read feeds"],
+    ["API->DB: add the tweet to the feeds, except for celebrities", "write feeds [except=largest]"],
+    ["API->DB: with a lock, saves the order in DB", "write orders [guard=lock]"],
+    ["API->DB: Update order status to PAID", "write orders [mode=update, set=status:PAID]"],
+    ["API->DB: mark the tweet as sent", "write tweets [mode=update, set=sent:true]"],
+    ["API->DB: update seats only if state is still free, and stop if no row changed", "write seats [mode=update, onConflict=stop, where=state:free]"],
+    ["API->DB: insert orders if not exists, on duplicate continue", "write orders [guard=unique, mode=insert, onConflict=continue]"],
+    ["API->DB: On a cache miss, fetch the link", "read links {miss=yes}"],
+    ["API->DB: write links with a lock so that it is not lost", "write links [guard=lock]"],
+    ["API->Kafka: send tweet event", "send"],
+    ["API->Kafka: OrderPlaced event", "send"],
+    ["API->Kafka: publish to the retry topic after 10s (key=orderId)", "send [after=10s, route=by:orderId]"],
+    ["API->Kafka: if out of stock, publish Rejected", "send [if=out of stock]"],
+    ["Worker->Kafka: commit offset", "ack"],
+    ["Kafka->Worker: deliver clicks to every machine", "deliver [route=all]"],
+    ["DB->Kafka: change data capture (Debezium)", "relay"],
+    ["API->Stripe: call charge", "call"],
+    ["API->Stripe: POST /charges Idempotency-Key: order_id", "call other [key=by:order_id]"],
+    ["API->Stripe: If any step fails, refund", "call other {branch=failure}"],
+    ["Client->API: open websocket", "hold"],
+    ["Client->API: Hold seats", ""],
+    ["Client->API: GET /feed?timeout=30", ""],
+    ["Client->API: Poll every 2s", "{every=2s}"],
+    ["Client->API: redirect, routed by key", "[route=by:key]"],
+    ["API->Auth: get the daily report", ""],
+    ["API->Auth: check if the user is banned", ""],
+    ["API->API: Compute MD5(url)", ""],
+    ["API-->Client: 302, cached in the browser for 1 year", "[browser=1 year]"],
+    ["API-->Client: 301 Moved Permanently", "[browser=forever]"],
+    ["API-->Client: 301, Cache-Control: max-age=60", "[browser=60s]"],
+    ["API-->Client: 429, retry after 5s", ""],
+  ])("%s", expectReading);
+});
+
+test.each([
+  "write the link with a TTL of 1m",
+  "write `links` with TTL 1m",
+  "WRITES “links” (TTL=1m)",
+  "write to **links**,with a 1m TTL.",
+  "with a TTL of ~1m, save a link",
+  "write\u00a0links with a TTL\u200b of 1m + jitter",
+  "write links with a TTL of 1m // for a lock",
+])("articles, quotes, inflection, spacing and order do not matter in %j", (label) =>
+  expectReading(`API->DB: ${label}`, "write links [ttl=1m]"),
+);
+
+test.each([
+  ["0,5m", "0.5m"],
+  ["1,000 s", "1000 s"],
+  ["half an hour", "0.5 hour"],
+  ["a minute", "1 minute"],
+  ["1h 30m", "1h 30m"],
+])("a TTL of %s is %s", (written, ttl) =>
+  expectReading(`API->DB: write links with a TTL of ${written}`, `write links [ttl=${ttl}]`),
+);
+
+test("words that change nothing are listed, and the text after brackets is a comment", () => {
+  expect(readStep("API->Kafka: publish the new order to everybody [ack=none] with a lock")).toMatchObject({
+    ignored: ["new order to everybody"],
+    comment: "with a lock",
+  });
+});
+
+test("a line that is only BEGIN or COMMIT is no access", () => {
+  expect(["BEGIN", "Commit transaction"].map((it) => readStep(`API->DB: ${it}`).transaction)).toEqual(["begin", "commit"]);
+});
