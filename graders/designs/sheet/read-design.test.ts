@@ -11,9 +11,12 @@ const proposed = (toy: Toy) =>
     .map(({ choices }) => choices[0]!.edits[0]!.text);
 
 test.each([
-  ["API->>DB: settle rows where due", "read rows, where due // settle rows where due"],
+  ["API->>DB: settle the due rows", "read rows // settle the due rows"],
   ["API->>Redis: Count recent clicks (ZCARD)", "read clicks // Count recent clicks (ZCARD)"],
-  ["API->>API: hottest rows from local RAM cache", "read rows // hottest rows from local RAM cache"],
+  [
+    "API->>API: hottest rows from local RAM cache",
+    "read rows // hottest rows from local RAM cache",
+  ],
   ["API->>Bank: charge the card", "call // charge the card"],
 ])("%j counts for nothing, and its readings keep its words", (put, label) => {
   expect(stepsOf(judgeToy({ put }), "put")).toEqual(["Client calls API (spread=dns)"]);
@@ -21,7 +24,8 @@ test.each([
 });
 
 test("a label without data means the only data that other steps keep in its box", () => {
-  const get = "API->>Redis: Check cache\nopt cache miss\nAPI->>DB: SELECT * FROM rows\nAPI-)Redis: SET row:{id}\nend";
+  const get =
+    "API->>Redis: Check cache\nopt cache miss\nAPI->>DB: SELECT * FROM rows\nAPI-)Redis: SET row:{id}\nend";
   expect(stepsOf(judgeToy({ get }), "get")).toEqual(stepsOf(judgeToy({ get: CACHED_READ }), "get"));
 });
 

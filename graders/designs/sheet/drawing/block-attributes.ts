@@ -1,7 +1,11 @@
+import { isInForce } from "../../task/editions/editions.ts";
 import { phraseAt } from "../reader/match-phrase.ts";
 import { tidyText, tokenize } from "../reader/tokenize.ts";
 import type { Pairs } from "../reader/brackets.ts";
+import type { Call } from "./call.ts";
+import type { PathContext } from "./path-context.ts";
 import type { Frame } from "./read-sequence.ts";
+import { KEEPS_RELEASED_GRADES } from "./released-label.ts";
 
 /** The attributes that a block's label can give to all of its steps. */
 const BLOCK_ATTRIBUTES = new Set(["after", "except"]);
@@ -23,4 +27,35 @@ export function blockAttributes({ keyword, label }: Frame): Pairs {
     if (isWhole) pairs.push(...phrase.pairs.filter(([name]) => BLOCK_ATTRIBUTES.has(name)));
   }
   return pairs;
+}
+
+/** The attributes that a call gets from the blocks around it. A step that follows from a delayed step does not wait again. */
+export function attributesOfBlocks(
+  call: Call,
+  earlier: readonly Call[],
+  { assignment, asReleased, newlyRead }: PathContext,
+): Record<string, string> {
+  const attributes: Record<string, string> = {};
+  for (const frame of call.frames) {
+    const pairs = blockAttributes(frame);
+    const isNew = pairs.length > 0 && isInForce(KEEPS_RELEASED_GRADES, assignment.edition);
+    if (isNew && newlyRead.every(({ line }) => line !== frame.line))
+      newlyRead.push({ line: frame.line, words: frame.label });
+    if (asReleased.has(frame.line)) continue;
+    const hasWaited = earlier.some(
+      (it) =>
+        it.line > frame.line && it.to === call.from && it.from !== it.to && it.arrow !== "dotted",
+    );
+    for (const [name, value] of pairs) if (name !== "after" || !hasWaited) attributes[name] = value;
+  }
+  return attributes;
+}
+
+/** Whether a block only delays its steps, and so does not make them optional. */
+export function isDelayBlock(frame: Frame, { asReleased }: PathContext): boolean {
+  return (
+    frame.keyword === "opt" &&
+    !asReleased.has(frame.line) &&
+    new Map(blockAttributes(frame)).has("after")
+  );
 }

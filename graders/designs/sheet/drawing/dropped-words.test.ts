@@ -6,21 +6,35 @@ import { readDesign } from "../read-design.ts";
 function read(toy: Toy, isAsReleased = false) {
   const [subject, sheet] = [toySubject(toy), parseDesignFile(toySheet(toy))];
   const first = readDesign(subject, sheet);
-  const design = isAsReleased ? readDesign(subject, sheet, new Set(first.newlyRead?.map(({ line }) => line))) : first;
+  const design = isAsReleased
+    ? readDesign(subject, sheet, new Set(first.newlyRead?.map(({ line }) => line)))
+    : first;
   return { ...design, hops: design.paths[0]!.hops };
 }
 
 test.each([
-  ["API-->>Client: 302, cached in the browser for 1 year", 0, { attributes: { browser: "1 year" } }],
+  [
+    "API-->>Client: 302, cached in the browser for 1 year",
+    0,
+    { attributes: { browser: "1 year" } },
+  ],
   ["API-->>Client: 301", 0, { attributes: { browser: "forever" } }],
   ["API->>Worker: redirect, routed by key", 1, { attributes: { route: "by:key" } }],
-  ["API-)Kafka: send\nKafka-)Worker: deliver clicks to every machine", 2, { attributes: { route: "all" } }],
+  [
+    "API-)Kafka: send\nKafka-)Worker: deliver clicks to every machine",
+    2,
+    { attributes: { route: "all" } },
+  ],
   ["Client->>API: Poll every 2s", 0, { everySeconds: 2 }],
   ["API->>Worker: If any step fails, refund", 1, { branch: "rare" }],
   ["API->>Worker: log it (async)", 1, { isHandOff: true }],
   ["API->>Worker: log it after the reply", 1, { isBeforeReply: false }],
   ["opt after 10m\nAPI->>DB: write rows\nend", 1, { attributes: { after: "10m" } }],
-  ["opt [] except for the biggest accounts\nAPI->>DB: write rows\nend", 1, { attributes: { except: "largest" } }],
+  [
+    "opt [] except for the biggest accounts\nAPI->>DB: write rows\nend",
+    1,
+    { attributes: { except: "largest" } },
+  ],
   ["API->>DB: update rows where status = 'free'", 1, { attributes: { where: "status:free" } }],
   ["API->>DB: write rows [] + INSERT INTO clicks", 2, { name: "clicks" }],
 ])("%j is read, and can be read as 0.7.0 did", (put, at, expected) => {
@@ -40,13 +54,17 @@ test.each([
   expect(read({ put, edition: 4 })).toMatchObject({ newlyRead: [], proposals: [], remarks: [] });
 });
 
-test.each(["API->>Worker: verify with retries", "API-)Kafka: send batch", "API-->>Client: 302, cache it forever please"])(
-  "%j gets advice in edition 4, and a question in edition 5",
-  (put) => {
-    expect(read({ put, edition: 4 })).toMatchObject({ proposals: [], remarks: [{ rule: "phrase-suggested" }] });
-    expect(read({ put, edition: 5 }).proposals).toMatchObject([{ rule: "confirm-step" }]);
-  },
-);
+test.each([
+  "API->>Worker: verify with retries",
+  "API-)Kafka: send batch",
+  "API-->>Client: 302, cache it forever please",
+])("%j gets advice in edition 4, and a question in edition 5", (put) => {
+  expect(read({ put, edition: 4 })).toMatchObject({
+    proposals: [],
+    remarks: [{ rule: "phrase-suggested" }],
+  });
+  expect(read({ put, edition: 5 }).proposals).toMatchObject([{ rule: "confirm-step" }]);
+});
 
 test.each(["write daily with a lock", "read from, without retries", "write a with a lock"])(
   "%j keeps the name that 0.7.0 read",
@@ -57,13 +75,24 @@ test.each(["write daily with a lock", "read from, without retries", "write a wit
 );
 
 test("the writes between BEGIN and COMMIT are one transaction", () => {
-  const put = ["BEGIN", "INSERT INTO rows", "INSERT INTO clicks", "COMMIT", "INSERT INTO index"].map((it) => `API->>DB: ${it}`).join("\n");
-  expect(read({ put }).hops.slice(1).map(({ attributes }) => attributes.commit)).toEqual([undefined, "together", undefined]);
+  const put = ["BEGIN", "INSERT INTO rows", "INSERT INTO clicks", "COMMIT", "INSERT INTO index"]
+    .map((it) => `API->>DB: ${it}`)
+    .join("\n");
+  expect(
+    read({ put })
+      .hops.slice(1)
+      .map(({ attributes }) => attributes.commit),
+  ).toEqual([undefined, "together", undefined]);
 });
 
 test("a step in parallel runs beside its caller's previous call", () => {
-  const [, first, second] = read({ put: "API->>DB: write rows\nAPI->>Redis: write rows, in parallel" }).hops;
-  expect([first?.lanes[0]?.block, first?.lanes[0]?.isParallel]).toEqual([second?.lanes[0]?.block, true]);
+  const [, first, second] = read({
+    put: "API->>DB: write rows\nAPI->>Redis: write rows, in parallel",
+  }).hops;
+  expect([first?.lanes[0]?.block, first?.lanes[0]?.isParallel]).toEqual([
+    second?.lanes[0]?.block,
+    true,
+  ]);
   expect(first?.lanes[0]?.branch).not.toBe(second?.lanes[0]?.branch);
 });
 

@@ -1,11 +1,13 @@
 import { includesName } from "../../text/names.ts";
 import { isTiming } from "../phrases/timing-phrases.ts";
-import type { Pairs } from "./brackets.ts";
-import { type PrintedPart, printPart, printStep } from "./print-step.ts";
-import { dataNamed } from "./read-data.ts";
+import { type Pairs, splitAtBrackets } from "./brackets.ts";
+import { type PrintedPart, printPart, printStep, withComment } from "./print-step.ts";
+import { dataNamed } from "./find-data.ts";
 import type { ReadPart, Reading, Surroundings } from "./reading.ts";
 import { splitLabel } from "./split-label.ts";
+import { type Token, tokenize } from "./tokenize.ts";
 import { isAccess } from "./verb-table.ts";
+import { CONDITIONS, LOGIC, NEGATING, STORAGE_TECHNIQUES, TECHNIQUES } from "./word-lists.ts";
 
 /** One answer to a reading's first doubt. Without any change, the doubted words become a comment. */
 export interface Change {
@@ -38,16 +40,12 @@ export function applyChange(
   const [doubt, ...later] = reading.doubts;
   const at = doubt?.part ?? 0;
   const written = splitLabel(label);
-  const comment = [
-    written.statements.map(({ joint, words }) => `${joint} ${words}`).join(" "),
-    written.comment,
-  ]
-    .join(" ")
-    .trim()
-    .replace(/\s+/g, " ")
-    .replaceAll(" ,", ",");
+  const comment = withoutBrackets(
+    label,
+    written.statements.filter((it) => it.pairs !== undefined).length,
+  );
   if (operation?.verb === "" && reading.parts.length === 1)
-    return { answer: "", meaning, labels: [`[] ${comment}`.trim()] };
+    return { answer: "", meaning, labels: [withComment("[]", comment)] };
 
   const timing = new Map([...reading.timing, ...pairs.filter(([name]) => isTiming(name))]);
   const parts: (PrintedPart & { readonly open: string })[] = [];
@@ -61,7 +59,7 @@ export function applyChange(
     const own = later.filter(
       (it) =>
         it.part === index &&
-        !(index === at && data !== "" && it.about === "words" && isOnlyName(it.words, data)),
+        !(index === at && it.about === "words" && operation && isOnlyName(it.words, data)),
     );
     const isUnread = own.some(({ about }) => about === "operation" || about === "data");
     const open = own
@@ -91,12 +89,26 @@ export function applyChange(
       printPart(part, [n === 0 ? when : "", part.open].filter(Boolean).join(", ")),
     );
     const words = texts.join(keepsJoint && texts.every((it) => !it.endsWith("]")) ? "; " : " + ");
-    return index > 0 || comment === "" ? words : `${words} // ${comment}`;
+    return index > 0 ? words : withComment(words, comment);
   });
   return { answer: answer === "[]" ? "" : answer, meaning, labels };
 }
 
-/** Whether doubted words such as "acquire lock" are settled by the data that was picked for them, such as `locks`. */
+/** A label's words without its first pairs of brackets, whose attributes the new label states. */
+function withoutBrackets(label: string, count: number): string {
+  if (count === 0) return label.trim();
+  const { before, after } = splitAtBrackets(label);
+  return `${before.trim()} ${withoutBrackets(after, count - 1)}`.trim();
+}
+
+/** Whether picking an operation settles doubted words: they have only verbs, nouns and the name of the picked data, as in "acquire lock". */
 function isOnlyName(words: string, data: string): boolean {
-  return includesName(words, data) && !/\d/.test(words);
+  const tokens = tokenize(words);
+  const isAboutData = ({ text, stem }: Token): boolean =>
+    includesName(data, text) ||
+    ![CONDITIONS, LOGIC, NEGATING, STORAGE_TECHNIQUES, TECHNIQUES].some((it) => it.has(stem));
+  return tokens.every(
+    (it) =>
+      it.kind !== "duration" && it.kind !== "operator" && it.stem !== "wher" && isAboutData(it),
+  );
 }

@@ -1,5 +1,5 @@
 import { nameWords } from "../../text/names.ts";
-import { mentionedData } from "./read-data.ts";
+import { mentionedData } from "./find-data.ts";
 import type { Surroundings } from "./reading.ts";
 import type { Span, Statement } from "./statement.ts";
 import { stemFor, type Token } from "./tokenize.ts";
@@ -54,7 +54,9 @@ function couldMatter(
   // In "publish to the retry topic", the word only names the queue.
   if (arrow === "queue" && kind === "word" && ["to", "into"].includes(statement.stemAt(at - 1)))
     return false;
-  if (kind === "duration" || TECHNIQUES.has(stem) || CONDITIONS.has(stem)) return true;
+  // "the last 5 minutes" says which data is meant.
+  if (kind === "duration") return !["last", "past"].includes(statement.stemAt(at - 1));
+  if (TECHNIQUES.has(stem) || CONDITIONS.has(stem)) return true;
   // The label of a call to a server is its name, so "not" and "after" are part of that name.
   if (["server", "client", "delivery", "self"].includes(arrow) && !isAccess(verb))
     return (
@@ -95,7 +97,8 @@ function isSecondVerb(statement: Statement, at: number, verb: string): boolean {
 function isAboutCaching(statement: Statement, at: number): boolean {
   if (!CACHING.has(statement.stemAt(at))) return false;
   const isTime = ({ kind, stem }: Token): boolean =>
-    kind === "duration" || (["forever", "browser", "control"].includes(stem) && stem !== statement.stemAt(at));
+    kind === "duration" ||
+    (["forever", "browser", "control"].includes(stem) && stem !== statement.stemAt(at));
   return statement
     .openIn(statement.clauseAround(at))
     .some((it) => isTime(statement.tokens[it] as Token));

@@ -12,20 +12,50 @@ test.each([
   ["Worker->Kafka: subscribe", "operation", "subscribe", "deliver"],
   ["API->DB: Insert order items", "data", "order items", "insert orders"],
   ["API->DB: update balance", "data", "balance", "update users"],
-  ["API->DB: update seats using CAS", "words", "using CAS", "update seats only if the version is unchanged"],
+  [
+    "API->DB: update seats using CAS",
+    "words",
+    "using CAS",
+    "update seats only if the version is unchanged",
+  ],
   ["API->DB: write links without a lock", "words", "without a lock", "write links unconditionally"],
   ["API->DB: write links, not only if absent", "words", "not only if absent", "write links"],
   ["API->DB: write links with a lock?", "words", "with a lock?", "write links"],
   ["API->DB: don't write links", "words", "don't", ""],
   ["API->DB: read users and orders", "words", "and orders", "read users + read orders"],
   ["API->DB: upsert links as an insert", "words", "as an insert", "upsert links"],
-  ["API->Redis: write links with a TTL of 60", "words", "with a TTL of 60", "write links with a TTL of 60s"],
-  ["API->Stripe: charge, timeout after 3s", "words", "timeout after 3s", "call other with a timeout of 3s"],
+  [
+    "API->Redis: write links with a TTL of 60",
+    "words",
+    "with a TTL of 60",
+    "write links with a TTL of 60s",
+  ],
+  [
+    "API->Stripe: charge, timeout after 3s",
+    "words",
+    "timeout after 3s",
+    "call other with a timeout of 3s",
+  ],
   ["API->Auth: verify with retries", "words", "verify with retries", "with 3 retries"],
-  ["API-->Client: 302, the browser keeps it 1 day", "words", "browser keeps it 1 day", "cached in the browser for 1 day"],
-  ["API->DB: update seats only if nobody has it", "condition", "only if nobody has it", 'update seats after a separate check, if "nobody has it"'],
+  [
+    "API-->Client: 302, the browser keeps it 1 day",
+    "words",
+    "browser keeps it 1 day",
+    "cached in the browser for 1 day",
+  ],
+  [
+    "API->DB: update seats only if nobody has it",
+    "condition",
+    "only if nobody has it",
+    'update seats after a separate check, if "nobody has it"',
+  ],
   ["API->DB: if not found, read links", "condition", "if not found", "read links, only on a miss"],
-  ["API->DB: insert order and update seats", "transaction", "and", "insert orders, then update seats"],
+  [
+    "API->DB: insert order and update seats",
+    "transaction",
+    "and",
+    "insert orders, then update seats",
+  ],
 ])("%s is asked about", (line, about, words, offer) => {
   expect(readStep(line).doubts).toMatchObject([{ about, words }]);
   expect(offersFor(line)).toContain(offer);
@@ -41,7 +71,15 @@ const WORDS = `read write update insert into select from set where send call pub
   state = 'free' < 5 and or not if only absent NX EX 60 10s after every retry TTL with , ; + ( ) link:{id} banana`;
 const lines = fc
   .tuple(
-    fc.constantFrom("API->DB", "API->DB", "API->Redis", "API->Kafka", "API->Stripe", "API->Auth", "API->API"),
+    fc.constantFrom(
+      "API->DB",
+      "API->DB",
+      "API->Redis",
+      "API->Kafka",
+      "API->Stripe",
+      "API->Auth",
+      "API->API",
+    ),
     fc.array(fc.constantFrom(...WORDS.split(/\s+/)), { minLength: 1, maxLength: 7 }),
   )
   .map(([arrow, words]) => `${arrow}: ${words.join(" ")}`);
@@ -66,7 +104,11 @@ test("a word that kata does not know is a name, is listed as ignored, or is aske
   const property = fc.property(lines, (line) => {
     const { parts, ignored, doubts } = readStep(line);
     const { statements } = splitLabel(stepIn(line).label);
-    fc.pre(statements.some(({ words }) => tokenize(tidyText(words)).some(({ text }) => text === "banana")));
+    fc.pre(
+      statements.some(({ words }) =>
+        tokenize(tidyText(words)).some(({ text }) => text === "banana"),
+      ),
+    );
     const names = parts.flatMap(({ data, attributes }) => [data, ...attributes.values()]);
     const isVariable = names.some((it) => it.includes("?")) && /= banana/.test(line);
     const isFailure = readStep(line).timing.has("branch");

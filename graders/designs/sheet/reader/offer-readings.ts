@@ -6,7 +6,7 @@ import { type Phrase, PHRASES, SLOT } from "../phrases/phrase-table.ts";
 import { SKIPS_BIGGEST, TIMING } from "../phrases/timing-phrases.ts";
 import { conditionValue } from "./brackets.ts";
 import { type Change, type OfferedReading, applyChange } from "./change-reading.ts";
-import { dataNamed } from "./read-data.ts";
+import { dataNamed } from "./find-data.ts";
 import { readLabel } from "./read-label.ts";
 import type { Doubt, ReadPart, Reading, Surroundings } from "./reading.ts";
 import { type Token, tokenize } from "./tokenize.ts";
@@ -69,7 +69,12 @@ function changesFor(doubt: Doubt, part: ReadPart, around: Surroundings): Change[
     case "condition":
       return conditions(doubt, part, around);
     case "words":
-      return [...furtherParts(doubt, part, around), ...phrases(doubt, part, around), ...noStep(doubt, part), comment];
+      return [
+        ...furtherParts(doubt, part, around),
+        ...phrases(doubt, part, around),
+        ...noStep(doubt, part),
+        comment,
+      ];
   }
 }
 
@@ -110,6 +115,9 @@ function dataToOffer(words: string, around: Surroundings): string[] {
     ...around.data.filter(({ name }) => includesName(words, name)).map(({ name }) => name),
     ...known
       .filter(({ name }) => nouns.some((noun) => includesName(name, noun)))
+      .map(({ name }) => name),
+    ...known
+      .filter(({ columns }) => columns.some((it) => includesName(words, it)))
       .map(({ name }) => name),
     ...known.filter(({ isInTarget }) => isInTarget).map(({ name }) => name),
     ...known.map(({ name }) => name),
@@ -153,7 +161,9 @@ function conditions(doubt: Doubt, part: ReadPart, around: Surroundings): Change[
 /** In "don't write the link", the negation may cancel the whole operation. */
 function noStep({ words }: Doubt, { verb }: ReadPart): Change[] {
   const isNegated = tokenize(words).some(({ stem }) => ["not", "never", "skip"].includes(stem));
-  return isNegated && verb !== "" ? [{ operation: { verb: "", data: "" }, meaning: MEANINGS[""] ?? "" }] : [];
+  return isNegated && verb !== ""
+    ? [{ operation: { verb: "", data: "" }, meaning: MEANINGS[""] ?? "" }]
+    : [];
 }
 
 /** A second verb or a second table may be a further operation, or the step's only one. */
@@ -206,10 +216,14 @@ function phrases(
     );
     const pairs = [...(parts[0]?.attributes ?? []), ...timing];
     const meaning = found.find((it) => it.clause === clause)?.technique ?? "";
-    const amounts = pairs.map(([, value]) => value).filter((it) => durationSeconds(it) !== undefined);
+    const amounts = pairs
+      .map(([, value]) => value)
+      .filter((it) => durationSeconds(it) !== undefined);
     const usesAmountTwice = new Set(amounts).size < amounts.length;
-    const fitsReply = around.kind !== "client" || !around.isDotted || pairs.every(([name]) => name === "browser");
-    if (doubts.length === 0 && pairs.length > 0 && !usesAmountTwice && fitsReply) changes.push({ pairs, meaning });
+    const fitsReply =
+      around.kind !== "client" || !around.isDotted || pairs.every(([name]) => name === "browser");
+    if (doubts.length === 0 && pairs.length > 0 && !usesAmountTwice && fitsReply)
+      changes.push({ pairs, meaning });
   }
   return changes.slice(0, MAX_PHRASES);
 }

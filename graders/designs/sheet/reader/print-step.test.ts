@@ -5,7 +5,12 @@ import { PHRASES, SLOT } from "../phrases/phrase-table.ts";
 import { printStep } from "./print-step.ts";
 import { readLabel } from "./read-label.ts";
 
-const FILLERS: Record<string, string> = { column: "held_by", duration: "0.5s", number: "3", percent: "10%" };
+const FILLERS: Record<string, string> = {
+  column: "held_by",
+  duration: "0.5s",
+  number: "3",
+  percent: "10%",
+};
 const fill = (text: string): string => text.replace(SLOT, (_, slot: string) => FILLERS[slot]!);
 
 const columnValues = fc
@@ -19,42 +24,83 @@ const columnValues = fc
   .map((values) => values.map((it) => it.join(":")).join("&"));
 const phrasePairs = fc
   .shuffledSubarray([...PHRASES], { maxLength: 4 })
-  .map((phrases) => phrases.flatMap(({ pairs }) => pairs).map(([name, value]) => [name, fill(value)] as const))
+  .map((phrases) =>
+    phrases.flatMap(({ pairs }) => pairs).map(([name, value]) => [name, fill(value)] as const),
+  )
   .filter((pairs) => new Map(pairs).size === pairs.length);
 const condition = fc.constantFrom("qty > 0", "out of stock", "it isn't late, or retry with a lock");
-const timing = fc.subarray<[string, string]>([["async", "yes"], ["miss", "yes"], ["every", "5s"], ["branch", "failure"]]);
+const timing = fc.subarray<[string, string]>([
+  ["async", "yes"],
+  ["miss", "yes"],
+  ["every", "5s"],
+  ["branch", "failure"],
+]);
 
 function partOf(verb: string, data: string) {
-  const values = verb === "write" ? { set: columnValues, where: columnValues } : data === "" ? {} : { where: columnValues };
+  const values =
+    verb === "write"
+      ? { set: columnValues, where: columnValues }
+      : data === ""
+        ? {}
+        : { where: columnValues };
   return fc
-    .tuple(phrasePairs, fc.record({ ...values, if: condition, runs: fc.constant("put") }, { requiredKeys: [] }))
-    .map(([pairs, others]) => ({ verb, data, attributes: new Map([...pairs, ...Object.entries(others)] as [string, string][]) }));
+    .tuple(
+      phrasePairs,
+      fc.record({ ...values, if: condition, runs: fc.constant("put") }, { requiredKeys: [] }),
+    )
+    .map(([pairs, others]) => ({
+      verb,
+      data,
+      attributes: new Map([...pairs, ...Object.entries(others)] as [string, string][]),
+    }));
 }
 
-const access = fc.oneof(partOf("write", "seats"), partOf("write", "own_name"), partOf("read", "links"), partOf("delete", "orders"));
+const access = fc.oneof(
+  partOf("write", "seats"),
+  partOf("write", "own_name"),
+  partOf("read", "links"),
+  partOf("delete", "orders"),
+);
 const steps = fc.oneof(
   fc.tuple(fc.constant("API->DB"), fc.array(access, { minLength: 1, maxLength: 3 })),
-  ...[["API->Kafka", "send"], ["Kafka->Worker", "deliver"], ["API->Stripe", "call"], ["API->Auth", ""], ["API->Client", "push"]].map(([arrow, verb]) =>
-    fc.tuple(fc.constant(arrow!), fc.tuple(partOf(verb!, ""))),
-  ),
+  ...[
+    ["API->Kafka", "send"],
+    ["Kafka->Worker", "deliver"],
+    ["API->Stripe", "call"],
+    ["API->Auth", ""],
+    ["API->Client", "push"],
+  ].map(([arrow, verb]) => fc.tuple(fc.constant(arrow!), fc.tuple(partOf(verb!, "")))),
 );
 
 test("a printed step is read back as the same step", () => {
-  const property = fc.property(steps, timing, fc.constantFrom("", "not with a lock", "+ more"), ([arrow, written], when, comment) => {
-    const parts = written.map((it) => ({ ...it, isNewData: it.data === "own_name" }));
-    const reading = readLabel(printStep({ parts, timing: new Map(when), comment }), stepIn(`${arrow}:`).around);
-    expect(reading).toMatchObject({ doubts: [], ignored: [], comment });
-    expect(reading.timing).toEqual(new Map(when));
-    expect(reading.parts.map(({ verb, data, attributes }) => ({ verb, data, attributes }))).toEqual(written);
-  });
+  const property = fc.property(
+    steps,
+    timing,
+    fc.constantFrom("", "not with a lock", "+ more", "was (ttl=1m)", "[key=row]"),
+    ([arrow, written], when, comment) => {
+      const parts = written.map((it) => ({ ...it, isNewData: it.data === "own_name" }));
+      const reading = readLabel(
+        printStep({ parts, timing: new Map(when), comment }),
+        stepIn(`${arrow}:`).around,
+      );
+      expect(reading).toMatchObject({ doubts: [], ignored: [], comment });
+      expect(reading.timing).toEqual(new Map(when));
+      expect(
+        reading.parts.map(({ verb, data, attributes }) => ({ verb, data, attributes })),
+      ).toEqual(written);
+    },
+  );
   fc.assert(property, { seed: 1, numRuns: 1000 });
 });
 
-test.each(PHRASES.map((it) => [it.text, it] as const))("“%s” needs no brackets", (_, { pairs, verbs: [verb = ""] }) => {
-  const attributes = new Map(pairs.map(([name, value]) => [name, fill(value)]));
-  const data = ["read", "write"].includes(verb) ? "seats" : "";
-  expect(printStep({ parts: [{ verb, data, attributes }] })).not.toContain("[");
-});
+test.each(PHRASES.map((it) => [it.text, it] as const))(
+  "“%s” needs no brackets",
+  (_, { pairs, verbs: [verb = ""] }) => {
+    const attributes = new Map(pairs.map(([name, value]) => [name, fill(value)]));
+    const data = ["read", "write"].includes(verb) ? "seats" : "";
+    expect(printStep({ parts: [{ verb, data, attributes }] })).not.toContain("[");
+  },
+);
 
 test.each([
   "update seats set state = 'taken' where state = 'free', and stop if no row changed",

@@ -2,7 +2,7 @@ import { type ColumnValue, readColumnValues, UNKNOWN_VALUE } from "../../task/co
 import { PHRASES, WRITE_VERBS } from "../phrases/phrase-table.ts";
 import { takeClauses } from "../phrases/take-clauses.ts";
 import { TIMING } from "../phrases/timing-phrases.ts";
-import { printBrackets } from "./brackets.ts";
+import { printBrackets, splitAtBrackets } from "./brackets.ts";
 import { readLabel } from "./read-label.ts";
 import { usualSurroundings } from "./usual-surroundings.ts";
 import { isAccess } from "./verb-table.ts";
@@ -32,10 +32,15 @@ const UNQUOTED = /^(?:-?\d+(?:\.\d+)?|true|false|null)$/;
 export function printStep({ parts, timing = new Map(), comment = "" }: PrintedStep): string {
   const clauses = takeClauses(new Map(timing), TIMING).join(", ");
   const label = parts.map((part, at) => printPart(part, at === 0 ? clauses : "")).join(" + ");
+  return withComment(label, comment);
+}
+
+/** Brackets count even after `//`, so a comment that has any needs empty brackets before it. */
+export function withComment(label: string, comment: string): string {
   if (comment === "") return label;
-  return label.endsWith("]") && !comment.startsWith("+")
-    ? `${label} ${comment}`
-    : `${label} // ${comment}`;
+  if (label === "[]" && !comment.startsWith("+")) return `[] ${comment}`;
+  const needsBrackets = !label.endsWith("]") && splitAtBrackets(comment).pairs !== undefined;
+  return `${label}${needsBrackets ? " []" : ""} // ${comment}`;
 }
 
 /**

@@ -60,7 +60,8 @@ function clauseAt(
   )
     return values;
   if (isAdjective(statement, start, end, verb)) return values;
-  if (verb === "reply" && !phrase.pairs.some(([name]) => REPLY_ATTRIBUTES.has(name))) return undefined;
+  if (verb === "reply" && !phrase.pairs.some(([name]) => REPLY_ATTRIBUTES.has(name)))
+    return undefined;
   return { start, end, apply: () => statement.state(phrase.pairs, { start, end }) };
 }
 

@@ -12,7 +12,8 @@ export function readOpeningCondition(statement: Statement): void {
   const { tokens } = statement;
   const end = tokens.findIndex(({ stem, depth }) => depth === 0 && ENDS_OPENING.has(stem));
   if (end < 2 || !CONDITIONS.has(statement.stemAt(0))) return;
-  if ((phraseAt(tokens, 0, "call")?.end ?? 0) >= end) return;
+  const isQuoted = statement.text.startsWith('if "');
+  if (isQuoted || (phraseAt(tokens, 0, "call")?.end ?? 0) >= end) return;
   readBranch(statement, { start: 0, end });
   statement.read(end);
 }

@@ -11,20 +11,50 @@ describe("a line with one reading needs no confirmation", () => {
   test.each([
     ["insert into links", "write links [mode=insert]"],
     ["INSERT INTO app.clicks (id, at)", "write clicks [mode=insert]"],
-    ["INSERT INTO orders (id, status) VALUES (?, 'new') ON CONFLICT (id) DO NOTHING", "write orders [guard=unique, mode=insert, set=id:?&status:new]"],
+    [
+      "INSERT INTO orders (id, status) VALUES (?, 'new') ON CONFLICT (id) DO NOTHING",
+      "write orders [guard=unique, mode=insert, set=id:?&status:new]",
+    ],
     ["insert into users on conflict do update", "write users [mode=overwrite]"],
-    ["SELECT id, lock FROM seats WHERE seat_id = $1 FOR UPDATE", "read seats [guard=lock, where=seat_id:?]"],
+    [
+      "SELECT id, lock FROM seats WHERE seat_id = $1 FOR UPDATE",
+      "read seats [guard=lock, where=seat_id:?]",
+    ],
     ["SELECT * FROM tweets ORDER BY id DESC LIMIT 20", "read tweets"],
-    ["UPDATE seats SET state='taken' WHERE seat_id='9C'", "write seats [mode=update, set=state:taken, where=seat_id:9C]"],
-    ["update seats set holder = :me where holder is null", "write seats [mode=update, set=holder:?, where=holder:null]"],
-    ["UPDATE orders SET version = version + 1 WHERE version = ?", "write orders [mode=update, set=version:?, where=version:?]"],
-    ["UPDATE orders SET attempts = attempts + 1 WHERE id = ? AND attempts<5", "write orders [column=attempts, guard=state, if=attempts<5, mode=add, set=attempts:?, where=id:?]"],
-    ["UPDATE orders SET status = 'x' WHERE attempts<5", "write orders [if=attempts<5, mode=update, set=status:x]"],
-    ["UPDATE orders SET status = 'x' WHERE status = 'a' OR status = 'b'", "write orders [column=status, guard=state, if=status = 'a' OR status = 'b', mode=update, set=status:x]"],
+    [
+      "UPDATE seats SET state='taken' WHERE seat_id='9C'",
+      "write seats [mode=update, set=state:taken, where=seat_id:9C]",
+    ],
+    [
+      "update seats set holder = :me where holder is null",
+      "write seats [mode=update, set=holder:?, where=holder:null]",
+    ],
+    [
+      "UPDATE orders SET version = version + 1 WHERE version = ?",
+      "write orders [mode=update, set=version:?, where=version:?]",
+    ],
+    [
+      "UPDATE orders SET attempts = attempts + 1 WHERE id = ? AND attempts<5",
+      "write orders [column=attempts, guard=state, if=attempts<5, mode=add, set=attempts:?, where=id:?]",
+    ],
+    [
+      "UPDATE orders SET status = 'x' WHERE attempts<5",
+      "write orders [if=attempts<5, mode=update, set=status:x]",
+    ],
+    [
+      "UPDATE orders SET status = 'x' WHERE status = 'a' OR status = 'b'",
+      "write orders [column=status, guard=state, if=status = 'a' OR status = 'b', mode=update, set=status:x]",
+    ],
     ["DELETE FROM orders WHERE id IN (1, 2)", "delete orders [if=id IN (1, 2)]"],
     ["read tweets where sent = false", "read tweets [where=sent:false]"],
-    ["BEGIN; INSERT INTO orders; INSERT INTO outbox; COMMIT", "write orders [mode=insert] + write outbox [mode=insert]"],
-    ["write links [key=caller] + INSERT INTO outbox", "write links [key=caller] + write outbox [mode=insert]"],
+    [
+      "BEGIN; INSERT INTO orders; INSERT INTO outbox; COMMIT",
+      "write orders [mode=insert] + write outbox [mode=insert]",
+    ],
+    [
+      "write links [key=caller] + INSERT INTO outbox",
+      "write links [key=caller] + write outbox [mode=insert]",
+    ],
   ])("SQL: %s", (label, expected) => expectReading(`API->DB: ${label}`, expected));
 
   test.each([
@@ -49,13 +79,22 @@ describe("a line with one reading needs no confirmation", () => {
     ["API->DB: with a lock, saves the order in DB", "write orders [guard=lock]"],
     ["API->DB: Update order status to PAID", "write orders [mode=update, set=status:PAID]"],
     ["API->DB: mark the tweet as sent", "write tweets [mode=update, set=sent:true]"],
-    ["API->DB: update seats only if state is still free, and stop if no row changed", "write seats [mode=update, onConflict=stop, where=state:free]"],
-    ["API->DB: insert orders if not exists, on duplicate continue", "write orders [guard=unique, mode=insert, onConflict=continue]"],
+    [
+      "API->DB: update seats only if state is still free, and stop if no row changed",
+      "write seats [mode=update, onConflict=stop, where=state:free]",
+    ],
+    [
+      "API->DB: insert orders if not exists, on duplicate continue",
+      "write orders [guard=unique, mode=insert, onConflict=continue]",
+    ],
     ["API->DB: On a cache miss, fetch the link", "read links {miss=yes}"],
     ["API->DB: write links with a lock so that it is not lost", "write links [guard=lock]"],
     ["API->Kafka: send tweet event", "send"],
     ["API->Kafka: OrderPlaced event", "send"],
-    ["API->Kafka: publish to the retry topic after 10s (key=orderId)", "send [after=10s, route=by:orderId]"],
+    [
+      "API->Kafka: publish to the retry topic after 10s (key=orderId)",
+      "send [after=10s, route=by:orderId]",
+    ],
     ["API->Kafka: if out of stock, publish Rejected", "send [if=out of stock]"],
     ["Worker->Kafka: commit offset", "ack"],
     ["Kafka->Worker: deliver clicks to every machine", "deliver [route=all]"],
@@ -101,12 +140,16 @@ test.each([
 );
 
 test("words that change nothing are listed, and the text after brackets is a comment", () => {
-  expect(readStep("API->Kafka: publish the new order to everybody [ack=none] with a lock")).toMatchObject({
+  expect(
+    readStep("API->Kafka: publish the new order to everybody [ack=none] with a lock"),
+  ).toMatchObject({
     ignored: ["new order to everybody"],
     comment: "with a lock",
   });
 });
 
 test("a line that is only BEGIN or COMMIT is no access", () => {
-  expect(["BEGIN", "Commit transaction"].map((it) => readStep(`API->DB: ${it}`).transaction)).toEqual(["begin", "commit"]);
+  expect(
+    ["BEGIN", "Commit transaction"].map((it) => readStep(`API->DB: ${it}`).transaction),
+  ).toEqual(["begin", "commit"]);
 });

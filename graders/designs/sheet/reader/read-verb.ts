@@ -87,14 +87,16 @@ function firstVerb(statement: Statement, { data, operations }: Surroundings): Wo
     }
     const [token, verb] = [tokens[at], VERBS.get(statement.stemAt(at))];
     if (token === undefined || verb === undefined || token.depth > 0 || at < phraseEnd) continue;
-    const startsClause = at === open[0] || statement.clauseAround(at).start === at || isCompound(statement, at - 1);
+    const startsClause =
+      at === open[0] || statement.clauseAround(at).start === at || isCompound(statement, at - 1);
     const isNoun =
       token.followsArticle ||
       PREPOSITIONS.has(statement.stemAt(at - 1)) ||
       (ALSO_NOUNS.has(token.stem) && !startsClause);
     const isTable =
       findName(names, token.text) !== undefined && (at !== open[0] || isPluralNoun(statement, at));
-    if (!isNoun && !isTable && !isCompound(statement, at) && tokens[at + 1]?.kind !== "operator") return { at, verb };
+    if (!isNoun && !isTable && !isCompound(statement, at) && tokens[at + 1]?.kind !== "operator")
+      return { at, verb };
   }
   return undefined;
 }
@@ -103,7 +105,9 @@ function firstVerb(statement: Statement, { data, operations }: Surroundings): Wo
 function isCompound(statement: Statement, at: number): boolean {
   const after = statement.tokens[at + 2];
   const hasObject = after?.kind === "word" && !PREPOSITIONS.has(after.stem);
-  const isAction = ["lookup", "check", "read", "write", "update", "get", "set", "delete"].includes(statement.tokens[at + 1]?.text.toLowerCase() ?? "");
+  const isAction = ["lookup", "check", "read", "write", "update", "get", "set", "delete"].includes(
+    statement.tokens[at + 1]?.text.toLowerCase() ?? "",
+  );
   return statement.stemAt(at) === "cach" && isAction && !hasObject;
 }
 

@@ -28,8 +28,6 @@ const CLAUSE_ENDS = new Set([
   "→",
   "->",
 ]);
-/** A value that a more exact value of the same attribute may replace. */
-const GENERAL_VALUES = new Set(["mode=update"]);
 
 /** A statement while it is read. Every token ends up read, ignored, or in a doubt. */
 export class Statement {
@@ -82,9 +80,11 @@ export class Statement {
     const pairs = stated.map(
       ([name, value]) => [isGuard && name === "column" ? GUARD_COLUMN : name, value] as const,
     );
+    // An update leaves room for a more exact mode, and `ON CONFLICT` changes what an insert does.
     const contradicts = pairs.some(([name, value]) => {
       const old = this.attributes.get(name) ?? value;
-      return old !== value && !GENERAL_VALUES.has(`${name}=${old}`);
+      const isSql = name === "mode" && old === "insert" && this.stemAt(span.start) === "on";
+      return old !== value && !(name === "mode" && old === "update") && !isSql;
     });
     if (contradicts) return this.doubt("words", span);
     for (const [name, value] of pairs) this.attributes.set(name, value);

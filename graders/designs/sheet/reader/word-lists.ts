@@ -20,12 +20,12 @@ export const LOGIC: ReadonlySet<string> = stemSet(`
 /** Words that name a guarantee or a technique of any step. kata asks about them. */
 export const TECHNIQUES: ReadonlySet<string> = stemSet(`
   timeout deadline delay retry backoff idempotent idempotency dedupe dedup deduplicate async asynchronous
-  batched buffered sticky affinity broadcast fallback breaker hedged periodically celebrity`);
+  sticky affinity broadcast fallback breaker hedged periodically celebrity`);
 
 /** The same for a step that stores or sends data. */
 export const STORAGE_TECHNIQUES: ReadonlySet<string> = stemSet(`
   ttl expiry expiration forever unique atomic atomically lock lease cas occ optimistic pessimistic conditional
-  conditionally conditionexpression transaction tx txn quorum replica leader master batch shard partition outbox
+  conditionally conditionexpression transaction tx txn quorum replica leader master batch buffer shard partition outbox
   coalesce singleflight xx nx uuid snowflake lua eval evalsha pending fencing duplicate conflict absent miss join`);
 
 /** Words that take a time of their own, as in "retry after 5s". */

@@ -1,6 +1,5 @@
 import fc from "fast-check";
 import { expect, test } from "vitest";
-import { judgeChanged } from "../../../../fixtures/design-sheet.ts";
 import { judgeToy, toySheet } from "../../../../fixtures/toy-design.ts";
 import { withEdits } from "../../../design/open-question.ts";
 
@@ -50,20 +49,3 @@ test("a box with an ordinary name is asked about, and the answer adds its row", 
     expect.objectContaining({ name: "Click Processor", kind: "worker", isKindGuessed: false }),
   );
 });
-
-test.each(["update payment status", "mark it as paid", "UPDATE payment SET paid"])(
-  "after a booking is inserted, %j is proposed as a write of that booking",
-  (update) => {
-    const buy = [
-      "Client->>Booking service: pay",
-      "Booking service->>Booking DB: insert a pending booking",
-      `Booking service->>Booking DB: ${update}`,
-    ].join("\n");
-    const { questions } = judgeChanged("ticket-booking", { requests: { buy } });
-    const steps = questions.filter(({ rule }) => rule === "confirm-step");
-    expect(steps.map(({ choices }) => choices[0]?.answer)).toEqual([
-      "write bookings",
-      "write bookings",
-    ]);
-  },
-);

@@ -1,26 +1,14 @@
 import { DATA_NAME } from "../../text/data-name.ts";
-import { findName } from "../../text/names.ts";
 import { WRITE_VERBS } from "../phrases/phrase-table.ts";
+import { knownAs, mentionedData, type NamedData, TARGET_AFTER } from "./find-data.ts";
 import { phraseAt } from "./match-phrase.ts";
 import type { ReadVerb } from "./read-verb.ts";
-import type { KnownData, Surroundings } from "./reading.ts";
+import type { Surroundings } from "./reading.ts";
 import type { Span, Statement } from "./statement.ts";
 import { stemFor } from "./tokenize.ts";
-import { CONTAINERS, FUNCTION_WORDS, MEMORY, NEGATING, QUALIFIERS } from "./word-lists.ts";
+import { CONTAINERS, FUNCTION_WORDS, NEGATING } from "./word-lists.ts";
 
-/** A name of data in a statement. */
-export interface NamedData extends Span {
-  readonly name: string;
-}
-
-const MAX_NAME_WORDS = 3;
 const NAME = new RegExp(`^${DATA_NAME}`, "u");
-/** The prepositions before the data that an operation is about. */
-const TARGET_AFTER: Readonly<Record<string, readonly string[]>> = {
-  read: ["from", "in"],
-  write: ["to", "into", "in"],
-  delete: ["from", "in"],
-};
 
 /**
  * The data at a fixed place: after kata's own verb, in SQL, or in a Redis key. Only there is an unknown name new data.
@@ -44,130 +32,6 @@ export function readPlacedData(
   return keepsSpelling && statement.tokens[found.start]?.kind !== "key"
     ? found.name
     : (knownAs(around, found.name) ?? found.name);
-}
-
-/** The known data that the open words are about. Undefined if they leave more than one reading. */
-export function readKnownData(
-  statement: Statement,
-  operation: string,
-  around: Surroundings,
-): string | undefined {
-  const named = mentionedData(statement, around).filter((it) =>
-    endsNounPhrase(statement, it, around),
-  );
-  const targets = named.filter((it) =>
-    TARGET_AFTER[operation]?.includes(prepositionOf(statement, it)),
-  );
-  const outside = named.filter(({ start }) => statement.tokens[start]?.depth === 0);
-  const [found] = [...targets, ...outside, ...named];
-  if (found === undefined) return onlyDataOfTarget(statement, around);
-  // In "add the tweet to the feeds", the tweet is a value. Any other table stays open, and is asked about.
-  const clause = statement.clauseAround(found.start);
-  for (const other of mentionedData(statement, around)) {
-    const isValue = other.start >= clause.start && other.end <= found.start;
-    const isJoined = statement
-      .openIn({ start: other.end, end: found.start })
-      .some((at) => ["and", "&"].includes(statement.stemAt(at)));
-    if (isValue && !isJoined) statement.ignore(other.start, other.end);
-  }
-  statement.read(found.start, found.end);
-  if (TARGET_AFTER[operation]?.includes(statement.stemAt(found.start - 1)))
-    statement.read(found.start - 1);
-  return found.name;
-}
-
-/** The known data among the open words, except where a name only says whose data is meant. */
-export function mentionedData(statement: Statement, around: Surroundings): NamedData[] {
-  const mentions: NamedData[] = [];
-  for (const start of statement.openIn()) {
-    const found =
-      start >= (mentions.at(-1)?.end ?? 0) ? knownNameAt(statement, start, around) : undefined;
-    if (found === undefined) continue;
-    const isOwner =
-      /'s$/.test(statement.textOf(found)) || QUALIFIERS.has(prepositionOf(statement, found));
-    const next = statement.tokens[found.end];
-    const isColumn = next?.stem === "id" || (next?.kind === "operator" && !/[+-]=/.test(next.text));
-    if (!isOwner && !isColumn) mentions.push(found);
-  }
-  return mentions;
-}
-
-export function dataNamed({ data }: Surroundings, name: string): KnownData | undefined {
-  const known = findName(
-    data.map((it) => it.name),
-    name,
-  );
-  return data.find((it) => it.name === known);
-}
-
-function knownAs(around: Surroundings, name: string): string | undefined {
-  return dataNamed(around, name)?.name;
-}
-
-function knownNameAt(
-  statement: Statement,
-  start: number,
-  around: Surroundings,
-): NamedData | undefined {
-  for (let end = Math.min(start + MAX_NAME_WORDS, statement.tokens.length); end > start; end -= 1) {
-    const words = statement.tokens.slice(start, end);
-    if (!statement.isAllOpen({ start, end }) || words.some(({ kind }) => kind !== "word")) continue;
-    // `rides.status` names a table's column, and `app.rides` a schema's table.
-    const spellings =
-      words.length > 1
-        ? [words.map(({ text }) => text).join(" ")]
-        : (words[0]?.text.split(".") ?? []);
-    const name = spellings.map((it) => knownAs(around, it)).find(Boolean);
-    if (name !== undefined) return { name, start, end };
-  }
-  return undefined;
-}
-
-/** The function word before a name and its adjectives: "for" in "for this active user". */
-function prepositionOf(statement: Statement, { start }: Span): string {
-  for (let at = start - 1; statement.isOpen(at) && statement.tokens[at]?.kind === "word"; at -= 1) {
-    const stem = statement.stemAt(at);
-    if (FUNCTION_WORDS.has(stem) && !["thi", "this", "that", "all", "new"].includes(stem))
-      return stem;
-  }
-  return "";
-}
-
-/** In "order items", `orders` is not what is meant. In "order row" and "order status", it is. */
-function endsNounPhrase(
-  statement: Statement,
-  { name, end }: NamedData,
-  around: Surroundings,
-): boolean {
-  const next = statement.tokens[end];
-  if (next?.kind !== "word" || !statement.isOpen(end) || next.followsArticle) return true;
-  const isColumn = findName(dataNamed(around, name)?.columns ?? [], next.text) !== undefined;
-  const isValue = next.text === next.text.toUpperCase() || next.stem === "exist";
-  const isContainer = CONTAINERS.has(next.stem) && next.stem !== "item";
-  return (
-    isColumn ||
-    isValue ||
-    isContainer ||
-    FUNCTION_WORDS.has(next.stem) ||
-    /^stat(?:us|e)$/i.test(next.text)
-  );
-}
-
-/** "Check the cache" has one reading if that cache holds one kind of data, and no word may name other data. */
-function onlyDataOfTarget(statement: Statement, { data }: Surroundings): string | undefined {
-  const [only, second] = data.filter(({ isInTarget }) => isInTarget);
-  if (only === undefined || second !== undefined) return undefined;
-  const namesNothing = statement.openIn().every((at) => {
-    const { kind, stem = "", text = "", depth = 0 } = statement.tokens[at] ?? {};
-    const isGeneral = CONTAINERS.has(stem) || FUNCTION_WORDS.has(stem) || MEMORY.has(stem);
-    return (
-      (kind !== "word" && kind !== "path") ||
-      depth > 0 ||
-      isGeneral ||
-      findName(only.columns, text) !== undefined
-    );
-  });
-  return namesNothing ? only.name : undefined;
 }
 
 /** `link:{key}` and `user:{id}:feed` name links and feeds. */

@@ -1,0 +1,72 @@
+import { type Hop, isCacheRead } from "../../design/design.ts";
+import { offerReadings } from "../reader/offer-readings.ts";
+import { blockAttributes } from "./block-attributes.ts";
+import { labelOf } from "./block-labels.ts";
+import type { Call } from "./call.ts";
+import type { PathContext } from "./path-context.ts";
+import { labelToOffer } from "./propose/block-readings.ts";
+import type { Proposals } from "./propose/proposals.ts";
+import type { ReadLabel } from "./read-labels.ts";
+import type { LabeledCall } from "./timed-calls.ts";
+
+const MAX_SUGGESTIONS = 2;
+
+/** Asks about a label's first doubt. If kata 0.7.0 took the label without those words, that is only advice. */
+export function raiseDoubt(
+  { call, steps, doubt }: LabeledCall,
+  { reading, around }: ReadLabel,
+  { notes, proposals }: PathContext,
+): void {
+  if (doubt === undefined) return;
+  const doubts = reading.doubts.length > 0 ? reading.doubts : [doubt];
+  const readings = offerReadings(call.text, { ...reading, doubts }, around);
+  if (steps === undefined) return proposals.addStep(call, doubt, readings);
+  // The last reading leaves the words a comment, which they are already.
+  const phrases = readings
+    .slice(0, -1)
+    .slice(0, MAX_SUGGESTIONS)
+    .map(({ answer }) => answer);
+  notes.remarks.push({
+    line: call.line,
+    rule: "phrase-suggested",
+    params: { phrases, words: doubt.words },
+  });
+}
+
+/** Asks whether a plain call is the step that its request lacks, such as `hold` or `work resize`. */
+export function askAboutNeededStep(
+  call: Call,
+  step: string,
+  { reading, around }: ReadLabel,
+  proposals: Proposals,
+): void {
+  const doubt = { about: "operation", words: reading.ignored.join(" "), part: 0 } as const;
+  const readings = offerReadings(call.text, { ...reading, doubts: [doubt] }, around);
+  const isNeeded = ({ answer }: { answer: string }): number => Number(answer.startsWith(step));
+  proposals.addStep(
+    call,
+    doubt,
+    readings.toSorted((a, b) => isNeeded(b) - isNeeded(a)),
+  );
+}
+
+/** Asks about each block whose label may say when its steps run. Returns their lines. */
+export function askAboutBlocks(
+  { frames }: Call,
+  earlier: readonly Hop[],
+  proposals: Proposals,
+): number[] {
+  const asked: number[] = [];
+  for (const frame of frames.filter(
+    (it) => labelOf(it) === undefined && blockAttributes(it).length === 0,
+  )) {
+    const before = earlier.findLast((hop) => hop.line < frame.block);
+    // Any block that follows a cache read may mean a miss.
+    const mayBeMiss = frame.keyword !== "loop" && before !== undefined && isCacheRead(before);
+    const offered = labelToOffer(frame) ?? (mayBeMiss ? "" : undefined);
+    if (offered === undefined) continue;
+    proposals.addLabel(frame, offered);
+    asked.push(frame.line);
+  }
+  return asked;
+}

@@ -1,0 +1,16 @@
+import type { Design } from "../../design/design.ts";
+import type { Call } from "./call.ts";
+import type { Proposals } from "./propose/proposals.ts";
+import type { Notes } from "./read-boxes.ts";
+import type { ReadLabel } from "./read-labels.ts";
+import type { StepContext } from "./read-steps.ts";
+
+/** What reading one diagram needs from the rest of the worksheet, and where it collects its notes. */
+export interface PathContext extends StepContext {
+  readonly notes: Notes;
+  readonly proposals: Proposals;
+  readonly labels: ReadonlyMap<Call, ReadLabel>;
+  /** The steps of all background jobs, such as `work resize`. A job may take a step that the request needs. */
+  readonly jobSteps: readonly string[];
+  readonly newlyRead: NonNullable<Design["newlyRead"]>[number][];
+}
