@@ -2,21 +2,26 @@ import { format } from "prettier";
 import { tableRow } from "../../../graders/designs/sheet/document/slots.ts";
 import { PHRASES } from "../../../graders/designs/sheet/phrases/phrase-table.ts";
 
+import { VERB_ROWS } from "../../../graders/designs/sheet/reader/verb-table.ts";
+
 const INTRODUCTION = `# Phrases
 
 <!-- Generated from graders/designs/sheet/phrases/phrase-table.ts by \`npm run build && npm run docs\`. -->
 
-A step can state its [attributes](notation.md#attributes) as phrases. Join phrases with commas, and the steps of a transaction with \`+\`. With any other word before the brackets, kata reads none of its phrases.
+A step can state its [attributes](notation.md#attributes) as phrases, in any order. Join the steps of a transaction with \`+\`.
 
     API->>DB: update drivers only if status is unchanged + write outbox
     Worker->>Stripe: call Stripe with idempotency key ride_id, with a timeout of 5s
 
-- \`update\`, \`insert\`, \`upsert\` or \`increment\` can replace \`write\`.
-- \`only if status is free\`, or \`available\`, counts as \`only if status is unchanged\`.
-- \`CDC\` can replace \`relay\`.
+- The usual spellings work too, such as \`NX\`, \`EX 60\`, \`FOR UPDATE\`, \`ON CONFLICT DO NOTHING\` and \`TTL=60s\`.
+- \`on a miss\`, \`after a failure\`, \`every 5s\`, \`in parallel\`, \`without waiting\` and \`after the reply\` say when a step runs.
+- Beside a negation or a hedge, kata does not read a phrase, and asks.
 - A named idempotency key must be a unique ID in your tables, or a key in your API.
 - \`batchEvery=1s\` is short for \`loop every 1s\` around the step.
 `;
+
+const VERBS_INTRODUCTION =
+  "The step's two boxes decide what a verb means. At a queue, `add` sends a message. At another server, any verb only names the call.";
 
 /** The page's name in docs/, and its text. */
 export async function phrasesPage(): Promise<[string, string]> {
@@ -28,8 +33,14 @@ export async function phrasesPage(): Promise<[string, string]> {
     `\`${pairs.map((pair) => pair.join("=")).join(", ")}\``,
   ]);
   const table = [head, head.map(() => "---"), ...rows].map(tableRow).join("\n");
-  return [
-    "reference/phrases.md",
-    await format(`${INTRODUCTION}\n${table}`, { parser: "markdown" }),
-  ];
+  const page = `${INTRODUCTION}\n${table}\n\n## Verbs\n\n${VERBS_INTRODUCTION}\n\n${verbTable()}`;
+  return ["reference/phrases.md", await format(page, { parser: "markdown" })];
+}
+
+function verbTable(): string {
+  const wordsByMeaning = new Map<string, string[]>();
+  for (const [means, , words] of VERB_ROWS)
+    wordsByMeaning.set(means, [...(wordsByMeaning.get(means) ?? []), ...words.split(" ")]);
+  const rows = [...wordsByMeaning].map(([means, words]) => [`\`${means}\``, words.join(", ")]);
+  return [["meaning", "verbs"], ["---", "---"], ...rows].map(tableRow).join("\n");
 }

@@ -23,7 +23,7 @@ export interface Verb {
 
 type Row = readonly [Verb["means"], Verb["form"], words: string, attributes?: Verb["attributes"]];
 
-const ROWS: readonly Row[] = [
+export const VERB_ROWS: readonly Row[] = [
   ["read", "own", "read"],
   ["read", "plain", "select get fetch query lookup look load scan search find check poll list"],
   ["read", "plain", "download retrieve getitem getobject"],
@@ -67,7 +67,7 @@ const ROWS: readonly Row[] = [
 
 /** Every verb, by its stem. SQL's statements and Redis's commands are verbs like any other. */
 export const VERBS: ReadonlyMap<string, Verb> = new Map(
-  ROWS.flatMap(([means, form, words, attributes = {}]) =>
+  VERB_ROWS.flatMap(([means, form, words, attributes = {}]) =>
     words.split(" ").map((word) => [stemFor(word), { means, form, attributes }] as const),
   ),
 );
