@@ -30,6 +30,7 @@ test.for([
   ["set=status:held&version:?, where=seat_id:?&version:?", "version", ["version"]],
   ["set=holder_id:?, where=seat_id:?&holder_id:null", "state", ["holder_id"]],
   ["set=holder_id:null, where=seat_id:?&holder_id:?", "state", ["holder_id"]],
+  ["set=status:sold, where=seat_id:?&holder_id:?", "state", ["holder_id"]],
   ["set=status:held, where=status:free, guard=check", "check", ["status"]],
   ["set=status:held, where=seat_id:?&section_id:?", undefined, undefined],
   ["set=status:held, where=seat_id:?, if=overdue", undefined, undefined],

@@ -21,7 +21,7 @@ export function isVersion({ column }: ColumnValue): boolean {
 }
 
 /** What tells a key from a condition: the tables, the problem's data, and the design's other steps. */
-export interface Schema {
+interface Schema {
   readonly task: DesignTask;
   readonly model: BoundModel;
   readonly hops: readonly Hop[];
@@ -54,8 +54,15 @@ function useOf(entry: ColumnValue, write: Hop, schema: Schema): "key" | "conditi
       (it.attributes.mode === "update" || valuesTestedBy(it).length > 0) &&
       entryFor(valuesSetBy(it), column) !== undefined,
   );
-  if (isHolder) return "condition";
+  if (isHolder || (isKey === false && isCompared(column, write, schema))) return "condition";
   return isKey === false ? "unclear" : "key";
+}
+
+/** Whether a column holds one of the values that the problem lets a condition test. */
+function isCompared(column: string, { name }: Hop, { task, model }: Schema): boolean {
+  const [main] = model.placements.get(task.data[name]?.entity ?? name) ?? [];
+  const roles = Object.values(task.requests).flatMap(({ compares }) => compares?.[name] ?? []);
+  return roles.some((role) => isSameName(main?.roles.get(role)?.name ?? role, column));
 }
 
 /** Whether a column is part of a unique key or the partition key. Undefined if no table has the column. */
