@@ -6,11 +6,15 @@ import { readStatements } from "./drawing/read-statements.ts";
 const NOTATION =
   /^[\s>*+-]*(?:\w[\w ]{0,60}--?(?:>>|\))[\w ]+:|[`_]*(?:policy\W+\w+ ?=|data\W+\S+ holds ))/i;
 
+/** Most worksheets have no such line outside the design, and the board reads a worksheet after each edit. */
+const STATEMENT_START = /\b(?:policy|data)[*_` ]*:|^#+ .*policy/i;
+
 /** Reports the steps, policies and data lines that stand where kata does not read them. */
 export function misplacedText({ outside = [], quoted = [] }: DesignParts): DesignNote[] {
   const all = [...outside, ...quoted].toSorted((a, b) => a.line - b.line);
   // A formatter may have wrapped a statement, or joined it to other lines.
-  const { policies, data } = readStatements(all);
+  const mayState = all.some(({ text }) => STATEMENT_START.test(text));
+  const { policies, data } = readStatements(mayState ? all : []);
   const stated = [...policies.filter(({ settings }) => settings.length > 0), ...data];
   const lines = new Set(stated.map(({ line }) => line));
   for (const { line, text } of outside) if (NOTATION.test(text)) lines.add(line);

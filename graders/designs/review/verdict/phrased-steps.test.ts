@@ -116,10 +116,11 @@ test.each([
   ["only if status is free", true],
   ["only when the status is still available", true],
   ["where status = 'free'", true],
-  ["only if status is not free", false],
+  ["set status = 'offered' where status = 'free'", true],
+  ["set status = 'free' where status = 'free'", false],
+  ["set status = 'offered' where driverID = ?", false],
   ["not only if status is free", false],
   ["only if status is free or taken", false],
-  ["only if status is sold", false],
   ["[] only if status is free", false],
 ])("whether `update assignments %s` passes: %s", (condition, passes) => {
   expect(uberWith(OFFER, `update assignments ${condition}`).rules.length === 0).toBe(passes);

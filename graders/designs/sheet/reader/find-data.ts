@@ -70,6 +70,12 @@ export function dataNamed({ data }: Surroundings, name: string): KnownData | und
   return data.find((it) => it.name === known);
 }
 
+/** The target's data, if the target holds only one kind. */
+export function onlyData({ data }: Surroundings): KnownData | undefined {
+  const [only, second] = data.filter(({ isInTarget }) => isInTarget);
+  return second === undefined ? only : undefined;
+}
+
 export function knownAs(around: Surroundings, name: string): string | undefined {
   return dataNamed(around, name)?.name;
 }
@@ -124,12 +130,14 @@ function endsNounPhrase(
 }
 
 /** "Check the cache" has one reading if that cache holds one kind of data, and no word may name other data. */
-function onlyDataOfTarget(statement: Statement, { data }: Surroundings): string | undefined {
-  const [only, second] = data.filter(({ isInTarget }) => isInTarget);
-  if (only === undefined || second !== undefined) return undefined;
+function onlyDataOfTarget(statement: Statement, around: Surroundings): string | undefined {
+  const only = onlyData(around);
+  if (only === undefined) return undefined;
   const namesNothing = statement.openIn().every((at) => {
     const { kind, stem = "", text = "", depth = 0 } = statement.tokens[at] ?? {};
-    const isGeneral = CONTAINERS.has(stem) || FUNCTION_WORDS.has(stem) || MEMORY.has(stem);
+    // A word with a digit, as in `GET aZ93k1`, is a key.
+    const isGeneral =
+      /\d/.test(text) || CONTAINERS.has(stem) || FUNCTION_WORDS.has(stem) || MEMORY.has(stem);
     return (
       (kind !== "word" && kind !== "path") ||
       depth > 0 ||

@@ -64,9 +64,21 @@ function couldMatter(
     );
   if (NEGATING.has(stem) || LOGIC.has(stem)) return true;
   if (verb === "call") return false;
+  if (verb === "write" && mayBeStatus(statement, at)) return true;
   if (STORAGE_TECHNIQUES.has(stem) || stem === "wher") return true;
   if (kind === "operator") return isAccess(verb) && depth === 0 && text !== "=";
   return kind === "word" && isSecondVerb(statement, at, verb);
+}
+
+/** In "mark it as sent", "update the order to FAILED" and "insert order (NEW)", a word may be the row's new status. */
+function mayBeStatus(statement: Statement, at: number): boolean {
+  const { kind, text, stem } = statement.tokens[at] as Token;
+  if (kind !== "word" || CONTAINERS.has(stem) || statement.clauseAround(at).end !== at + 1)
+    return false;
+  const before = statement.stemAt(at - 1);
+  const isMarked =
+    statement.tokens.some((it) => it.stem === "mark") && statement.tokens[at]?.depth === 0;
+  return isMarked || (/^\p{Lu}{3,}$/u.test(text) && ["to", "as", "(", "→", "->"].includes(before));
 }
 
 /** A verb of another operation, where it can be one: after a joint, directly after the first verb, or inside `getAndDelete`. */

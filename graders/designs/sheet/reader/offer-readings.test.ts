@@ -8,6 +8,20 @@ import { tidyText, tokenize } from "./tokenize.ts";
 
 test.each([
   ["API->DB: Release the seat", "operation", "Release the seat", "delete seats"],
+  [
+    "API->DB: Release seats / update the row",
+    "operation",
+    "Release seats / update the row",
+    "delete seats",
+  ],
+  ["API->DB: BEGIN, new order, COMMIT", "operation", "BEGIN, new order", "write orders"],
+  [
+    "API->DB: update the order to FAILED",
+    "words",
+    "to FAILED",
+    "update orders set status = 'FAILED'",
+  ],
+  ["API->DB: Mark link as expired", "words", "as expired", "update links set status = 'expired'"],
   ["API->API: Create order", "operation", "Create order", "write orders"],
   ["Worker->Kafka: subscribe", "operation", "subscribe", "deliver"],
   ["API->DB: Insert order items", "data", "order items", "insert orders"],

@@ -1,4 +1,5 @@
 import { durationSeconds } from "../../quantity/units.ts";
+import { readColumnValues, storeColumnValues } from "../../task/column-values.ts";
 import { dataName } from "../../text/data-name.ts";
 import { findName, includesName } from "../../text/names.ts";
 import { findPhrases } from "../phrases/find-phrases.ts";
@@ -9,10 +10,10 @@ import { type Change, type OfferedReading, applyChange } from "./change-reading.
 import { dataNamed } from "./find-data.ts";
 import { readLabel } from "./read-label.ts";
 import type { Doubt, ReadPart, Reading, Surroundings } from "./reading.ts";
-import { type Token, tokenize } from "./tokenize.ts";
+import { stemFor, type Token, tokenize } from "./tokenize.ts";
 import { usualSurroundings } from "./usual-surroundings.ts";
 import { isAccess, VERBS } from "./verb-table.ts";
-import { CONTAINERS, FUNCTION_WORDS, MISSING, NEGATING } from "./word-lists.ts";
+import { CONTAINERS, FUNCTION_WORDS, MISSING, NEGATING, STATUS_COLUMNS } from "./word-lists.ts";
 
 const MAX_PHRASES = 8;
 const OFFERED_PHRASES = [
@@ -72,6 +73,7 @@ function changesFor(doubt: Doubt, part: ReadPart, around: Surroundings): Change[
       return [
         ...furtherParts(doubt, part, around),
         ...phrases(doubt, part, around),
+        ...statuses(doubt, part, around),
         ...noStep(doubt, part),
         comment,
       ];
@@ -156,6 +158,22 @@ function conditions(doubt: Doubt, part: ReadPart, around: Surroundings): Change[
     ...changes,
     { pairs: [["if", text]], meaning: "some other condition, which kata does not check" },
   ];
+}
+
+/** The last of a write's doubted words as the row's new status, if it is in capitals or a past participle. */
+function statuses(
+  { words }: Doubt,
+  { verb, data, attributes }: ReadPart,
+  around: Surroundings,
+): Change[] {
+  const value = tokenize(words).at(-1)?.text ?? "";
+  const looksLikeStatus =
+    /^(?:\p{Lu}{3,}|\p{L}+ed)$/u.test(value) || /\bas \p{L}+$/u.test(words) || value === "sent";
+  if (verb !== "write" || !looksLikeStatus) return [];
+  const column =
+    dataNamed(around, data)?.columns.find((it) => STATUS_COLUMNS.has(stemFor(it))) ?? "status";
+  const values = [...readColumnValues(attributes.get("set")), { column, value }];
+  return [{ pairs: [["set", storeColumnValues(values)]], meaning: "the row's new status" }];
 }
 
 /** In "don't write the link", the negation may cancel the whole operation. */

@@ -47,6 +47,7 @@ export function readLabel(label: string, around: Surroundings): Reading {
     if (isMoreOfLast)
       parts[parts.length - 1] = {
         ...last,
+        index,
         attributes: new Map([...last.attributes, ...attributes]),
       };
     else parts.push(partOf(current, attributes, index));

@@ -2,7 +2,7 @@ import { isSameName } from "../../text/names.ts";
 import { findDoubts } from "./find-doubts.ts";
 import { readClauses } from "./read-clauses.ts";
 import { readOpeningCondition } from "./read-conditions.ts";
-import { dataNamed, readKnownData } from "./find-data.ts";
+import { dataNamed, mentionedData, onlyData, readKnownData } from "./find-data.ts";
 import { readPlacedData } from "./read-placed-data.ts";
 import { type ReadVerb, readVerb } from "./read-verb.ts";
 import type { Surroundings } from "./reading.ts";
@@ -53,10 +53,8 @@ export function readStatement(
     ? readPlacedData(statement, verb, around, written.pairs !== undefined)
     : (verb.name ?? "");
   const role = roleOf(verb, around);
-  const columns =
-    data === undefined
-      ? around.data.flatMap((it) => it.columns)
-      : (dataNamed(around, data)?.columns ?? []);
+  const likely = data ?? mentionedData(statement, around)[0]?.name ?? onlyData(around)?.name ?? "";
+  const columns = dataNamed(around, likely)?.columns ?? [];
   if (isAccessed) readTtlArgument(statement, verb);
   readClauses(statement, role, columns);
   data ??= readKnownData(statement, operation, around);

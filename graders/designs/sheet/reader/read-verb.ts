@@ -1,11 +1,20 @@
-import { findName, nameWords } from "../../text/names.ts";
+import { findName } from "../../text/names.ts";
+import { wordsOf } from "../../text/words.ts";
 import type { ArrowKind } from "./arrow.ts";
+import { mentionedData } from "./find-data.ts";
 import { phraseAt } from "./match-phrase.ts";
 import type { Surroundings } from "./reading.ts";
 import type { Statement } from "./statement.ts";
 import { stemFor } from "./tokenize.ts";
 import { isAccess, type Operation, type Verb, VERBS } from "./verb-table.ts";
-import { ALSO_NOUNS, CONNECTIONS, MEMORY, MESSAGES, OPENING } from "./word-lists.ts";
+import {
+  ALSO_NOUNS,
+  CONNECTIONS,
+  MEMORY,
+  MESSAGES,
+  OPENING,
+  TRANSACTION_WORDS,
+} from "./word-lists.ts";
 
 /** What a statement's verb means between the step's two boxes. */
 export interface ReadVerb {
@@ -118,18 +127,21 @@ function isPluralNoun({ tokens }: Statement, at: number): boolean {
   return tokens[at]?.text.endsWith("s") === true && !hasObject;
 }
 
-function atStore(
-  statement: Statement,
-  { operations }: Surroundings,
-  word: Word | undefined,
-): ReadVerb {
+function atStore(statement: Statement, around: Surroundings, word: Word | undefined): ReadVerb {
+  const { operations } = around;
   if (word === undefined) {
     const adds = statement.tokens.some(({ text }) => text === "+=" || text === "-=");
     return adds ? { operation: "write" } : UNKNOWN;
   }
   const { means } = word.verb;
   const stem = statement.stemAt(word.at);
-  if (means === "begin" || means === "commit") return { operation: means, word };
+  if (means === "begin" || means === "commit") {
+    const isAlone = statement.tokens.every(
+      (it, at) => at === word.at || it.kind === "mark" || TRANSACTION_WORDS.has(it.stem),
+    );
+    return isAlone ? { operation: means, word } : UNKNOWN;
+  }
+  if (followsOtherAction(statement, word, around)) return UNKNOWN;
   if (stem === "push") return { operation: "write", word };
   // Only "publish" and its like mean pub/sub. To "queue" or "dispatch" at a cache may be a write to a list.
   if (means === "send" && !["publish", "emit", "xadd"].includes(stem)) return UNKNOWN;
@@ -137,15 +149,25 @@ function atStore(
   return operation === undefined ? UNKNOWN : { operation, word };
 }
 
+/** In "release the lock, update the cache", an unknown verb does something else to data before the known verb. */
+function followsOtherAction(statement: Statement, word: Word, around: Surroundings): boolean {
+  const [first = 0] = statement.openIn();
+  const isEachClause = (start: number): boolean =>
+    ["for", "per"].includes(statement.stemAt(statement.clauseAround(start).start));
+  return mentionedData(statement, around).some(
+    ({ start }) =>
+      start > first && start < word.at && !isEachClause(start) && !isInPhrase(statement, start),
+  );
+}
+
+function isInPhrase({ tokens }: Statement, at: number): boolean {
+  return tokens
+    .slice(0, at + 1)
+    .some((_, start) => (phraseAt(tokens, start, "write")?.end ?? 0) > at);
+}
+
 function atQueue(statement: Statement, word: Word | undefined): ReadVerb {
-  if (word === undefined) {
-    // A label that is only a message's name, such as "OrderPlaced event", can only be sent.
-    const words = statement.tokens.filter(({ depth, kind }) => depth === 0 && kind === "word");
-    const isMessage = words.length <= 2 && MESSAGES.has(words.at(-1)?.stem ?? "");
-    return isMessage && /\p{Ll}[\p{Lu}._]|ed$/u.test(words[0]?.text ?? "")
-      ? { operation: "send" }
-      : UNKNOWN;
-  }
+  if (word === undefined) return isEventName(statement) ? { operation: "send" } : UNKNOWN;
   const { means } = word.verb;
   if (UNCLEAR_AT_QUEUE.has(statement.stemAt(word.at))) return UNKNOWN;
   const operation =
@@ -219,25 +241,35 @@ function callOfProvider(
   return name === undefined ? UNKNOWN : { operation: "call", name, ...(word && { word }) };
 }
 
+/** A label that is only an event's name, such as `OrderPlaced` or "order.placed event", can only be sent. */
+function isEventName({ tokens }: Statement): boolean {
+  const words = tokens.filter(
+    ({ depth, kind, stem }) => depth === 0 && kind === "word" && !MESSAGES.has(stem),
+  );
+  const parts = words.flatMap(({ text }) => wordsOf(text));
+  return words.length === 1 && parts.length > 1 && parts.at(-1)?.endsWith("ed") === true;
+}
+
 /** `hold`, "hold the connection" and "open a WebSocket" open a connection. "Hold seats" does not. */
 function opensConnection(statement: Statement, { isDotted }: Surroundings): boolean {
-  const [first = 0, ...rest] = statement.openIn(statement.clauseAround(statement.openIn()[0] ?? 0));
-  const startsPhrase = (at: number): boolean =>
-    phraseAt(statement.tokens, at, "hold") !== undefined;
-  const head = [
+  const [first = 0] = statement.openIn();
+  const [verb, noun, third] = [0, 1, 2].map((offset) => statement.stemAt(first + offset));
+  const endsAt = (at: number): boolean =>
+    statement.tokens[at]?.kind !== "word" || phraseAt(statement.tokens, at, "hold") !== undefined;
+  let count = 0;
+  if (verb === "hold" && endsAt(first + 1)) count = 1;
+  else if (verb === "hold" && noun === "connection") count = 2;
+  else if (isDotted) return false;
+  else if (OPENING.has(verb ?? "") && CONNECTIONS.has(noun ?? "")) count = 2;
+  else if (
+    CONNECTIONS.has(verb ?? "") &&
+    (OPENING.has(noun ?? "") || noun === "connection") &&
+    endsAt(first + 2)
+  )
+    count = 2;
+  statement.read(
     first,
-    ...rest.slice(0, rest.some(startsPhrase) ? rest.findIndex(startsPhrase) : undefined),
-  ];
-  const words = head.flatMap((at) => nameWords(statement.tokens[at]?.text ?? "")).join(" ");
-  const stems = words.replace("web socket", "websocket").split(" ").map(stemFor);
-  const isHold = /^hold(?: connection)?(?: open)?$/.test(stems.join(" "));
-  const namesConnection =
-    stems.some((it) => CONNECTIONS.has(it)) && stems.some((it) => OPENING.has(it));
-  const isAboutConnection = stems.every(
-    (it) =>
-      CONNECTIONS.has(it) || OPENING.has(it) || ["connection", "to", "via", "stream"].includes(it),
+    first + count + Number(count > 0 && ["connection", "open"].includes(third ?? "")),
   );
-  if (!isHold && (isDotted || !namesConnection || !isAboutConnection)) return false;
-  for (const at of head) statement.read(at);
-  return true;
+  return count > 0;
 }

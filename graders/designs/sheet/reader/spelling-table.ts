@@ -25,7 +25,7 @@ export const SPELLINGS: Readonly<Record<string, string>> = {
     with/using/via? optimistic lock/concurrency control? | guard=version
     with/using/via? cas on {column} | guard=state, column={column}
     in? same/previous tx/txn/transaction | commit=together
-    in? one/single tx/txn/transaction | isTransaction=yes
+    in? one/1/single tx/txn/transaction | isTransaction=yes
     in tx/txn/transaction | isTransaction=yes`,
   read: `
     for update skip? locked/nowait? | guard=lock

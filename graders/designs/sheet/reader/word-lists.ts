@@ -74,6 +74,11 @@ export const OPENING: ReadonlySet<string> = stemSet("open establish connect upgr
 /** Words that place a server's read or write in its own memory. */
 export const MEMORY: ReadonlySet<string> = stemSet("memory local locally ram");
 
+/** What may follow `BEGIN` or `COMMIT`. */
+export const TRANSACTION_WORDS: ReadonlySet<string> = stemSet(
+  "transaction tx txn work db database",
+);
+
 export const STATUS_COLUMNS: ReadonlySet<string> = stemSet("status state");
 export const FAILING: ReadonlySet<string> = stemSet("fail failure error down exhausted");
 /** In a condition, these words may mean a cache miss. */
