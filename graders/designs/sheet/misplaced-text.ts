@@ -7,7 +7,7 @@ const NOTATION =
   /^[\s>*+-]*(?:\w[\w ]{0,60}--?(?:>>|\))[\w ]+:|[`_]*(?:policy\W+\w+ ?=|data\W+\S+ holds ))/i;
 
 /** Most worksheets have no such line outside the design, and the board reads a worksheet after each edit. */
-const STATEMENT_START = /\b(?:policy|data)[*_` ]*:|^#+ .*policy/i;
+const STATEMENT_START = /\b(?:polic(?:y|ies)|data)[*_` ]*:|^#+ .*polic/i;
 
 /** Reports the steps, policies and data lines that stand where kata does not read them. */
 export function misplacedText({ outside = [], quoted = [] }: DesignParts): DesignNote[] {
