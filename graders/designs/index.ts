@@ -78,7 +78,13 @@ export { guessKind, kindToOffer } from "./sheet/drawing/guess-kind.ts";
 export type { BoxColumn } from "./sheet/drawing/read-boxes.ts";
 export { isPolicyLine, parsePolicy } from "./sheet/drawing/read-policy.ts";
 export type { Frame } from "./sheet/drawing/read-sequence.ts";
-export { phraseWith, printPhrases, stepPhrase } from "./sheet/drawing/print-phrase.ts";
+export { readableLine } from "./sheet/drawing/readable-line.ts";
+export {
+  phraseWith,
+  printPhrases,
+  settingPhrase,
+  stepPhrase,
+} from "./sheet/drawing/print-phrase.ts";
 export { techniqueOf } from "./sheet/phrases/take-clauses.ts";
 export { parseMessage } from "./sheet/drawing/step-label.ts";
 export { type TypedStep, typedSteps } from "./sheet/drawing/typed-steps.ts";

@@ -8,7 +8,7 @@ export { gradeBoard } from "./grade-board.ts";
 export { gradeWorksheet } from "./grade-worksheet.ts";
 export { openWalkThrough } from "./open-walk-through.ts";
 export { failedIncidentsOf, playWorksheet } from "./play-worksheet.ts";
-export { renderMarkdown } from "./render-markdown.ts";
+export { renderMarkdown, renderReadable } from "./render-markdown.ts";
 export { blockedRunsOfWorksheet, replayWorksheet } from "./replay-worksheet.ts";
 export { reviewWorksheet } from "./review-worksheet.ts";
 export { sheetSubject } from "./sheet-subject.ts";

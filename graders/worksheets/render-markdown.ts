@@ -4,11 +4,14 @@ import { editionForNewSheets } from "../designs/task/editions/task-in-edition.ts
 import { designRows } from "../designs/render/design-rows.ts";
 import { type MarkdownRequest, renderSheet } from "../designs/render/render-sheet.ts";
 import { taskWithFigures } from "../designs/render/with-figures.ts";
+import { readableSheet } from "../designs/render/readable-sheet.ts";
+import { subjectFor } from "../designs/review/verdict/subject-for.ts";
+import type { DesignTask } from "../designs/task/design-parts.ts";
 import { formatOf } from "./format-of.ts";
 import { modelDiagram } from "../compat/format-1/diagram/model-diagram.ts";
 import { editionNumbered } from "../designs/task/editions/editions.ts";
 
-/** Renders a sheet in the format of its definition. */
+/** Renders a sheet in the format of its definition. The steps of our answer are as they are stored, with brackets. */
 export function renderMarkdown(request: MarkdownRequest): string {
   const { variant, audience } = request;
   const { design: task } = variant.system;
@@ -17,7 +20,7 @@ export function renderMarkdown(request: MarkdownRequest): string {
     return renderSheet(request, { format: DIAGRAM_FORMAT, design: false, diagram });
   }
   const format = formatOf(task);
-  const edition = Math.min(editionForNewSheets(task, format), request.edition ?? Infinity);
+  const edition = editionOf(task, request);
   const design = designRows(
     variant,
     taskWithFigures(task, variant),
@@ -26,6 +29,20 @@ export function renderMarkdown(request: MarkdownRequest): string {
     editionNumbered(edition),
   );
   return renderSheet(request, { format: format.number, edition, design });
+}
+
+/** A sheet as a user gets it: the steps of our answer are in readable form. */
+export function renderReadable(request: MarkdownRequest): string {
+  const text = renderMarkdown(request);
+  const { system, values } = request.variant;
+  const { design: task } = system;
+  if (task === undefined || request.audience === "candidate") return text;
+  const subject = subjectFor(system, task, values, formatOf(task), editionOf(task, request));
+  return readableSheet(subject, text);
+}
+
+function editionOf(task: DesignTask, { edition = Infinity }: MarkdownRequest): number {
+  return Math.min(editionForNewSheets(task, formatOf(task)), edition);
 }
 
 /** The sheet that a candidate begins with. */

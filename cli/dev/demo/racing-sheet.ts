@@ -1,11 +1,11 @@
 /** How ticket booking reserves a seat if it looks first, and then writes. */
 const RACING_STEPS: readonly string[] = [
   "Booking service->>Booking DB: read seats",
-  "Booking service->>Booking DB: write seats [guard=check]",
+  "Booking service->>Booking DB: write seats after a separate check",
 ];
 
 /** The conditional write that our answer has instead. */
-const SAFE_STEP = "Booking service->>Booking DB: write seats [guard=state]";
+const SAFE_STEP = "Booking service->>Booking DB: write seats only if a condition holds";
 
 /** Plants the race in our answer sheet for ticket booking. */
 export function withRace(answerSheet: string): string {

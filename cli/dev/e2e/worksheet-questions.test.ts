@@ -16,10 +16,9 @@ const saved = (): string => readFileSync(join(dir, "sheet.md"), "utf8");
 
 const inEnglish = (sheet: string): string =>
   sheet
-    .replace("MySQL: read links", "MySQL: SELECT the link")
-    .replace("MySQL: write clicks", "MySQL: UPDATE the clicks");
-const confirmed = (sheet: string): string =>
-  inEnglish(sheet).replace("SELECT", "read links [] $&").replace("UPDATE", "write clicks [] $&");
+    .replace("MySQL: read links", "MySQL: consult links")
+    .replace("MySQL: write clicks", "MySQL: UPDATE the tally");
+const withLinksRead = (sheet: string): string => sheet.replace("consult", "read links // $&");
 
 function gradeInTerminal(text: string): LiveCli {
   save(text);
@@ -29,8 +28,8 @@ function gradeInTerminal(text: string): LiveCli {
 }
 
 test.each([
-  ["proposals", inEnglish(SOUND), "Web->>MySQL: read links [] SELECT the link\n"],
-  ["questions", SILENT, "mode=insert"],
+  ["proposals", inEnglish(SOUND), "Web->>MySQL: read links // consult links\n"],
+  ["questions", SILENT, "MySQL: insert links"],
 ])(
   "without a terminal, %s are printed exactly, and the file is untouched",
   async (_, text, line) => {
@@ -55,18 +54,20 @@ test("--learn records help once, and only for a challenge that has not passed", 
 describe.runIf(HAS_TERMINAL)("in a terminal", () => {
   test("answers are saved and graded, and line ends, other text and edits made meanwhile are kept", async () => {
     const edited = (sheet: string): string => withCrlf(sheet.replace("## Boxes", "New.\n\n$&"));
-    const cli = gradeInTerminal(withCrlf(inEnglish(SILENT)));
-    await cli.read(/Yes, confirm all 2/);
+    const unclear = SILENT.replace("MySQL: read links", "MySQL: consult links");
+    const cli = gradeInTerminal(withCrlf(unclear));
+    await cli.read(/“consult[^]*Skip for now/);
     cli.type(DOWN + ENTER);
-    await cli.read(/Skip for now/);
-    expect(saved()).toBe(withCrlf(confirmed(SILENT)));
-    save(edited(confirmed(SILENT)));
+    await cli.read(/I don't know/);
+    expect(saved()).toBe(withCrlf(withLinksRead(unclear)));
+    save(edited(withLinksRead(unclear)));
     cli.type(DOWN + DOWN + ENTER);
     await cli.read(/that answer was not saved[^]*Skip for now/);
-    expect(saved()).toBe(edited(confirmed(SILENT)));
+    expect(saved()).toBe(edited(withLinksRead(unclear)));
     cli.type(DOWN + DOWN + ENTER);
     await cli.read(/This design passes/);
-    expect([await cli.exitCode, saved()]).toEqual([0, edited(confirmed(SOUND))]);
+    const fixed = SOUND.replace("MySQL: read links", "$& // consult links");
+    expect([await cli.exitCode, saved()]).toEqual([0, edited(fixed)]);
   });
 
   test("a stuck user sees the run break, gets the idea, and sees the run blocked", async () => {
@@ -82,24 +83,25 @@ describe.runIf(HAS_TERMINAL)("in a terminal", () => {
     expect(await cli.exitCode).toBe(0);
   });
 
-  test("Enter alone picks no attribute", async () => {
-    const cli = gradeInTerminal(SILENT);
+  test.each([
+    ["attribute", SILENT],
+    ["reading", SOUND.replace("MySQL: read links", "MySQL: consult links")],
+  ])("Enter alone picks no %s", async (_, text) => {
+    const cli = gradeInTerminal(text);
     await cli.read(/Skip for now/);
     cli.type(ENTER);
     await cli.read(/No verdict yet/);
-    expect([await cli.exitCode, saved()]).toEqual([1, SILENT]);
+    expect([await cli.exitCode, saved()]).toEqual([1, text]);
   });
 
   test("Escape keeps the answers so far, and goes to the report", async () => {
     const cli = gradeInTerminal(inEnglish(SOUND));
-    await cli.read(/Yes, confirm all 2/);
-    cli.type(ENTER);
     await cli.read(/Skip for now/);
-    cli.type(ENTER);
-    await cli.read(/Skip for now/);
+    cli.type(DOWN + ENTER);
+    await cli.read(/tally[^]*Skip for now/);
     cli.type(ESCAPE);
     await cli.read(/No verdict yet/);
     expect(await cli.exitCode).toBe(1);
-    expect(saved()).toBe(inEnglish(SOUND).replace("SELECT", "read links [] $&"));
+    expect(saved()).toBe(withLinksRead(inEnglish(SOUND)));
   });
 });

@@ -13,13 +13,15 @@ import {
   isAsked,
 } from "../../../graders/designs/index.ts";
 import { faultLine } from "./fault-line.ts";
+import { listedSteps } from "./listed-steps.ts";
 import type { ReportLine } from "./report-line.ts";
 
 const MAX_WAITS = 3;
 const MAX_FAULTS = 4;
 
 /** Each request as numbered steps, with what is wrong with it or how long it takes. */
-export function requestLines({ paths, checks }: DesignVerdict, face: Face): ReportLine[] {
+export function requestLines(design: DesignVerdict, face: Face): ReportLine[] {
+  const { paths, checks } = design;
   const untraced = checks.filter(
     ({ id }) =>
       id.startsWith("request.") && !paths.some(({ request }) => id === `request.${request}`),
@@ -36,19 +38,19 @@ export function requestLines({ paths, checks }: DesignVerdict, face: Face): Repo
         ) ?? [];
       const name = path.request ?? `the job in line ${path.line}`;
       const about = { subject: name, label: path.request === null ? undefined : check?.label };
-      const steps = path.steps.map(({ text }, at) => `${at + 1}. ${text}`);
+      const steps = listedSteps(path, design);
       if (faults.length === 0)
         return {
           mark: check === undefined ? "none" : check.faults.some(isAsked) ? "warning" : "good",
           ...about,
           text: timeOf(path),
-          steps,
+          ...steps,
         };
       return faults.map((fault, at) => ({
         ...faultLine(fault, face),
         id: `design.${check?.id}`,
         ...about,
-        ...(at === 0 && { steps }),
+        ...(at === 0 && steps),
       }));
     }),
     ...untraced.map(({ id }): ReportLine => ({

@@ -3,6 +3,7 @@ import {
   type Diagnostic,
   diagnosticKey,
   type ListedToDo,
+  readableLine,
   type WorksheetReport,
 } from "../../../graders/designs/index.ts";
 import { challengeSection } from "./challenge-lines.ts";
@@ -114,7 +115,7 @@ function remedyLines({ notation, replacesLines = [] }: ListedToDo): ReportLine[]
   const place = `${replacesLines.length === 1 ? "line" : "lines"} ${replacesLines.join(", ")}`;
   const text =
     replacesLines.length === 0 ? "For example, add:" : `For example, in place of ${place}:`;
-  return [{ mark: "none", text, code: notation }];
+  return [{ mark: "none", text, code: notation.map(readableLine) }];
 }
 
 /** The details that a brief report keeps: text that kata has ignored, claims, and the part that the next step is about. */
@@ -177,10 +178,10 @@ function withoutFindings(
     // This finding only repeats the overload at the peak.
     if (line.fault?.rule === "overloaded-with-all-zones") return [];
     if (!moved.has(line)) return line;
-    const { mark, subject, label, steps } = line;
+    const { mark, subject, label, steps, stepNotes } = line;
     return steps === undefined || line.question !== undefined
       ? []
-      : { mark, subject, label, steps, text: "" };
+      : { mark, subject, label, steps, stepNotes, text: "" };
   };
   return sections
     .map((section) => ({ ...section, lines: section.lines.flatMap(rest) }))
@@ -202,8 +203,8 @@ function unreadLines({
     section: "proposals",
     text:
       proposals.length === 1
-        ? "Confirm the line above: if it says what you mean, copy it into the worksheet, and grade again."
-        : `Confirm the ${proposals.length} lines above: copy those that say what you mean into the worksheet, and grade again.`,
+        ? "Say what the line above means: put the reading that you mean into the worksheet, and grade again."
+        : `Say what the ${proposals.length} lines above mean: put the readings that you mean into the worksheet, and grade again.`,
   };
 }
 

@@ -2,37 +2,43 @@ import {
   type DesignVerdict,
   messageOf,
   type OpenQuestion,
+  readableLine,
+  settingPhrase,
   statementOf,
   type Choice,
 } from "../../../graders/designs/index.ts";
 import type { ReportLine } from "./report-line.ts";
 
-/** Each line in English, with the exact line that kata proposes for it. */
+const MAX_READINGS = 4;
+
+/** Each unclear line, with a few of its possible readings and the line to write for each. */
 export function proposalLines({ questions }: DesignVerdict): ReportLine[] {
-  return questions
-    .filter(({ kind }) => kind === "proposal")
-    .map((question) => {
-      const [proposed, ...others] = question.choices;
-      const exact = proposed?.edits.flatMap(({ text }) => text.split("\n")) ?? [];
-      const alternatives = others.map(
-        ({ answer, meaning }) => `\`${answer}\`${meaning && ` (${meaning})`}`,
-      );
-      return {
-        mark: "warning",
-        text: `${placeOf(question)}: ${statementOf(question)}`,
-        // The edit that adds a row repeats the row above it.
-        code: (question.rule === "confirm-kind" ? exact.slice(-1) : exact).map((line) =>
-          line.trim(),
-        ),
-        more:
-          others.length === 0 || others.length > MAX_ALTERNATIVES
-            ? ""
-            : `Or: ${alternatives.join(", ")}`,
-      };
+  const lines: ReportLine[] = [];
+  for (const question of questions.filter(({ kind }) => kind === "proposal")) {
+    const { choices } = question;
+    // The last reading is the way out, such as "only a comment".
+    const shown = choices.filter((_, at) => at < MAX_READINGS - 1 || at === choices.length - 1);
+    const hiddenCount = choices.length - shown.length;
+    lines.push({
+      mark: "warning",
+      text: `${placeOf(question)}: ${statementOf(question)}`,
+      code: shown.flatMap((choice) => readingLines(question, choice)),
+      more:
+        hiddenCount > 0
+          ? `In a terminal, kata offers ${hiddenCount} more. You can also reword the line.`
+          : "",
     });
+  }
+  return lines;
 }
 
-const MAX_ALTERNATIVES = 5;
+/** A reading's lines, after a comment with its meaning. The comment is valid Mermaid, in case it is copied too. */
+function readingLines({ rule }: OpenQuestion, { meaning, edits }: Choice): string[] {
+  const written = edits.flatMap(({ text }) => text.split("\n")).map((it) => it.trim());
+  // The edit that adds a row repeats the row above it.
+  if (rule === "confirm-kind") return written.slice(-1);
+  return meaning === "" ? written : [`%% ${meaning}:`, ...written];
+}
 
 /** Each question with its answers, and what to write for them. What breaks without an answer comes first. */
 export function ruleQuestionLines({ questions }: DesignVerdict): ReportLine[] {
@@ -82,6 +88,8 @@ function asPolicy(question: OpenQuestion): Partial<ReportLine> | undefined {
 
 /** Where all answers go into the same place, the line is printed once, with a gap for the answer. */
 function withGap({ choices }: OpenQuestion): Pick<ReportLine, "steps" | "code"> | undefined {
+  // A phrase may change the verb, or stand before other words, so its line is printed in full.
+  if (choices.some(({ answer }) => answerInWords(answer) !== answer)) return undefined;
   const [first, ...others] = choices.map(({ answer, edits }) => {
     const gap = answer.replace(/[^=]*$/, "…");
     const withoutAnswer = (text: string): string =>
@@ -94,15 +102,16 @@ function withGap({ choices }: OpenQuestion): Pick<ReportLine, "steps" | "code"> 
 }
 
 function choiceWithEdits(choice: Choice): string[] {
-  const words = choice.meaning || choice.answer;
+  const words = choice.meaning || answerInWords(choice.answer);
   if (choice.adds !== undefined)
-    return [words, `→ add below line ${choice.edits[0]?.line}: ${choice.adds}`];
+    return [words, `→ add below line ${choice.edits[0]?.line}: ${readableLine(choice.adds)}`];
   const edits = choice.edits.map(({ line, text }) =>
     text === ""
       ? `→ delete line ${line}`
       : `→ line ${line}: ${text
           .trim()
           .split(/\s*\n\s*/)
+          .map(readableLine)
           .join(" ⏎ ")}`,
   );
   return [words, ...edits];
@@ -110,6 +119,12 @@ function choiceWithEdits(choice: Choice): string[] {
 
 function choiceText({ answer, meaning }: Choice): string {
   return `${answer}${meaning && ` · ${meaning}`}`;
+}
+
+/** An answer such as `guard=lock` as its phrase. Any other answer stays as it is. */
+export function answerInWords(answer: string): string {
+  const [, attribute, value] = /^(\w+)=([^ ,]+)$/.exec(answer) ?? [];
+  return attribute === undefined || value === undefined ? answer : settingPhrase(attribute, value);
 }
 
 export function placeOf({ lines }: OpenQuestion): string {

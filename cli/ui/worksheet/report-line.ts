@@ -34,6 +34,8 @@ export interface ReportLine {
   readonly code?: readonly string[];
   /** Lines of their own below it. */
   readonly steps?: readonly string[];
+  /** For each of `steps`, a note to show beside it in grey, or "". */
+  readonly stepNotes?: readonly string[] | undefined;
   /** The fault that it states. */
   readonly fault?: Finding;
   /** The question that it asks, or whose assumption it states. */

@@ -56,12 +56,7 @@ export function reportPage(
       {[...fromTheTop, ...details].map((section) => (
         <SheetSection key={section.id} title={section.title}>
           {section.lines.map((item, at) => (
-            <SheetFinding
-              key={at}
-              {...item}
-              {...inWords(item)}
-              details={[...(item.steps ?? []), ...(item.more ? [item.more] : [])]}
-            >
+            <SheetFinding key={at} {...item} {...inWords(item)} details={detailsOf(item)}>
               {item.code && <pre translate="no">{item.code.join("\n")}</pre>}
               {item.replay && (
                 <pre translate="no">{replayTable(item.replay, REPLAY_COLUMNS).join("\n")}</pre>
@@ -126,4 +121,9 @@ function gradeCommand({ file = "", rulings, set = [], edition }: GradeOptions): 
   if (edition !== undefined) words.push("--edition", `${edition}`);
   for (const assumption of set) words.push("--set", assumption);
   return `kata worksheet grade ${words.map(shellWord).join(" ")}`;
+}
+
+function detailsOf({ steps = [], stepNotes = [], more }: ReportLine): string[] {
+  const listed = steps.map((step, at) => [step, stepNotes[at]].filter(Boolean).join(" · "));
+  return more ? [...listed, more] : listed;
 }

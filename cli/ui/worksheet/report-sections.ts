@@ -118,7 +118,7 @@ export function reportSections(
       : [
           section(
             "proposals",
-            "Lines to confirm (each counts once you replace it with an exact one)",
+            "Unclear lines (grade in a terminal to pick a reading, or copy it into the worksheet)",
             proposalLines(design),
           ),
           section(

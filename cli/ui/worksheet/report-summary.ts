@@ -237,7 +237,7 @@ function designVerdict(
   if (proposals > 0)
     return {
       outcome: "No verdict yet",
-      reason: `Confirm the ${proposals === 1 ? "line" : `${proposals} lines`} above, and grade again.`,
+      reason: `Say what the ${proposals === 1 ? "line above means" : `${proposals} lines above mean`}, and grade again.`,
       thinParts,
     };
   if (requests.traced < requests.asked)

@@ -1,4 +1,8 @@
-import { challengeItemId, type WorksheetReport } from "../../../graders/designs/index.ts";
+import {
+  challengeItemId,
+  settingPhrase,
+  type WorksheetReport,
+} from "../../../graders/designs/index.ts";
 import { challengeOf, isDisputed, undisputed } from "./next-step.ts";
 import type { ReportExtras } from "./whole-report.ts";
 
@@ -17,9 +21,11 @@ export function tipsFor(report: WorksheetReport, extras: ReportExtras, isBrief: 
   if (challenge !== undefined && extras.replays?.some((it) => it.challenge === challenge.id))
     tips.unshift(`After your fix, see the same run blocked: add --replay ${challenge.id}`);
   const assumed = design?.assumptions.filter(({ how }) => how !== "read") ?? [];
-  const settings = new Set(assumed.map(({ attribute, value }) => `${attribute}=${value}`));
+  const settings = new Set(
+    assumed.map(({ attribute, value }) => `\`${settingPhrase(attribute, value)}\``),
+  );
   if (isBrief && settings.size > 0)
-    tips.unshift(`Where your worksheet is silent, kata assumed ${[...settings].join(", ")}.`);
+    tips.unshift(`Where your worksheet is silent, kata assumed: ${[...settings].join(", ")}.`);
   if (extras.isBrief === true && design !== null && diagram.isDrawn)
     tips.push("For every finding, and how kata read your worksheet, add --all");
   // Before every request works, other things to try would only compete with the next step.

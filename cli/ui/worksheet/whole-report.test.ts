@@ -137,8 +137,11 @@ describe("the next step", () => {
     [
       "in English",
       withSteps("Client->>API: shorten it", "API->>DB: do the usual thing"),
-      ["Lines to confirm (each counts once you replace it with an exact one)", "Next step"],
-      "Confirm the line above",
+      [
+        "Unclear lines (grade in a terminal to pick a reading, or copy it into the worksheet)",
+        "Next step",
+      ],
+      "Say what the line above means",
     ],
     [
       "in prose",
@@ -188,7 +191,9 @@ test("the page offers no claim for an answer that is right, also before the shee
 
 test("an implied attribute is reported once", () => {
   const { terminal } = facesOf(sized(40).replace("[ttl=0s] 302", "302"));
-  expect(terminal.match(/\[browser=0s\]/g)).toHaveLength(1);
+  expect(terminal.match(/read\s+this\s+step\s+as\s+`without\s+browser\s+caching`/g)).toHaveLength(
+    1,
+  );
 });
 
 test("a brief report on a pass has the advice on words that do not count", () => {

@@ -97,7 +97,7 @@ export function sectionText(
 ): string {
   const colors = { good: style.green, bad: style.red, warning: style.yellow, part: style.yellow };
   const shown = lines.flatMap((item) => {
-    const { mark, more, replay, incident, steps = [], code = [] } = item;
+    const { mark, more, replay, incident, steps = [], stepNotes = [], code = [] } = item;
     const color = mark === "none" ? (it: string) => it : colors[mark];
     const isDashed = id === "notChecked" || (id === "challenges" && mark === "none");
     const sign = isDashed ? "-" : color(MARKS[mark]);
@@ -105,7 +105,7 @@ export function sectionText(
     const name = id === "challenges" && item.subject !== undefined ? ` [${item.subject}]` : "";
     return [
       wrap(withoutControls(headline(item, "terminal") + name), width, `  ${sign} `, "    "),
-      ...steps.map((step) => wrap(withoutControls(step), width, "      ", "         ")),
+      ...steps.map((step, at) => stepText(step, stepNotes[at] ?? "", width, style)),
       ...code.map((line) => `      ${style.bold(withoutControls(line))}`),
       ...(replay === undefined ? [] : replayLines(replay, width)),
       ...(incident === undefined ? [] : incidentLines(incident, width, style)),
@@ -113,6 +113,13 @@ export function sectionText(
     ];
   });
   return [style.bold(title), ...shown].join("\n");
+}
+
+function stepText(step: string, note: string, width: number, style: Style): string {
+  // Each word has its own style, so that no style runs over the end of a line.
+  const grey = withoutControls(note).replace(/\S+/g, (word) => style.dim(word));
+  const text = [withoutControls(step), grey].filter(Boolean).join(" · ");
+  return wrap(text, width, "      ", "         ");
 }
 
 function replayLines(replay: Replay, width: number): string[] {

@@ -1,4 +1,4 @@
-import { renderMarkdown } from "../../../graders/worksheets/index.ts";
+import { renderReadable } from "../../../graders/worksheets/index.ts";
 import {
   type Audience,
   createVariant,
@@ -16,7 +16,7 @@ export async function defaultSheet(
   overrides: Overrides = {},
   edition?: number,
 ): Promise<string> {
-  return renderMarkdown({
+  return renderReadable({
     variant: createVariant(system, overrides),
     audience,
     edition,

@@ -1,5 +1,5 @@
 import { basename, join } from "node:path";
-import { renderBlank, renderMarkdown } from "../../worksheets/render-markdown.ts";
+import { renderBlank, renderReadable } from "../../worksheets/render-markdown.ts";
 import {
   folderOf,
   readAnswerFile,
@@ -13,6 +13,7 @@ import {
 } from "../../designs/sheet/document/parse-worksheet.ts";
 import { designLines, NO_DESIGN } from "../../designs/sheet/document/read-design-parts.ts";
 import { splitRow } from "../../designs/sheet/document/slots.ts";
+import { readableLine } from "../../designs/sheet/drawing/readable-line.ts";
 import { filesUnder } from "../../files/files-under.ts";
 import type { SimilarPair } from "../class-state.ts";
 import type { ClassDesign } from "../sheets/class-design.ts";
@@ -45,9 +46,9 @@ export function findSimilarSheets(
   const given = new Set(gradedLines(parseWorksheet(renderBlank(variant))));
   const shapeOf = (sheet: Worksheet): SheetShape => shapeIgnoring(given, sheet);
   const { prefix } = system.conventions;
-  const answer = renderMarkdown({ variant, audience: "answers", prefix, hints: false, katas: [] });
+  const request = { variant, audience: "answers", prefix, hints: false, katas: [] } as const;
   const published = [
-    { student: "the model answer", shape: shapeOf(parseWorksheet(answer)) },
+    { student: "the model answer", shape: shapeOf(parseWorksheet(renderReadable(request))) },
     { student: "the model design", shape: shapeOf(parseDesignFile(readAnswerFile(source.file))) },
     ...filesUnder(join(folderOf(source.file), "right")).map((file) => ({
       student: `the correct design ${basename(file, ".md")}`,
@@ -105,8 +106,12 @@ function gradedLines(sheet: Worksheet): string[] {
         .join("|")
         .replace(/\|{1,5}$/, ""),
     ),
-    // Words after the attributes are a comment.
-    ...steps.map(({ text }) => text.replace(/\].*/, "]").replace("[]", "")),
+    // A step is the same with brackets and with phrases, and whatever its comment.
+    ...steps.map(({ text }) =>
+      readableLine(text)
+        .replace(/(?<=\]).*| \/\/ .*/, "")
+        .replace("[]", ""),
+    ),
     ...(["dataModel", "api", "diagram"] as const).flatMap(
       (id) => slots.get(id)?.body.split("\n") ?? [],
     ),

@@ -6,8 +6,8 @@ import type { Choice } from "./choice.ts";
 /** A question for the candidate. Each answer comes with its edits of the worksheet. */
 export type OpenQuestion = Diagnostic & {
   /**
-   * A `proposal` interprets English text, and its first choice is the likeliest. A `rule` has no default. An `open`
-   * question has no choices, and is answered by writing, such as a size or a step.
+   * A `proposal` asks what a line means, and its choices are the possible readings. A `rule` asks for a detail of the
+   * design. Neither has a default. An `open` question has no choices, and is answered by writing, such as a size or a step.
    */
   readonly kind: "proposal" | "rule" | "open";
   /** More than one if several requests take the same step. */

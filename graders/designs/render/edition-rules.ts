@@ -18,8 +18,8 @@ export const EXAMPLE_STEPS = `sequenceDiagram
     API->>Notes DB: read folders
     API-)Redis: write folders
   end
-  API->>Notes DB: write notes + write outbox [] the plus puts both writes in one transaction
-  Notes DB-)Kafka: relay [] passes on each stored change (an outbox or a change stream)
+  API->>Notes DB: write notes + write outbox // the plus puts both writes in one transaction
+  Notes DB-)Kafka: relay // passes on each stored change (an outbox or a change stream)
   Kafka-)Indexer: deliver
   Indexer->>Search: write index`;
 

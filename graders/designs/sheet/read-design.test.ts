@@ -19,7 +19,7 @@ test.each([
   ],
   ["API->>Bank: charge the card", "call // charge the card"],
 ])("%j counts for nothing, and its readings keep its words", (put, label) => {
-  expect(stepsOf(judgeToy({ put }), "put")).toEqual(["Client calls API (spread=dns)"]);
+  expect(stepsOf(judgeToy({ put }), "put")).toEqual(["Client calls API (balanced by DNS)"]);
   expect(proposed({ put })).toEqual([put.replace(/: .*/, `: ${label}`)]);
 });
 

@@ -1,3 +1,4 @@
+import { settingPhrase } from "./drawing/print-phrase.ts";
 import { BOX_KINDS } from "../task/capacities.ts";
 import { inEveryFace, inNotation, type Message, type Messages } from "../text/message.ts";
 import { DRAWING_NAMES, type DrawingFormat } from "./document/drawing-names.ts";
@@ -186,7 +187,7 @@ export const READING = {
     action: inEveryFace("Move the comment to the end."),
   }),
   "attribute-implied": (p: { name: string; value: string; written: string }): Message => ({
-    what: `You wrote \`${p.written}\`, so kata has read this step as \`[${p.name}=${p.value}]\`.`,
+    what: `You wrote \`${p.written}\`, so kata has read this step as \`${settingPhrase(p.name, p.value)}\`.`,
   }),
   "step-read-as-column": (p: { column: string; holds: string }): Message => ({
     what: `kata assumes that this step uses \`${p.column}\` for ${p.holds}.`,

@@ -7,7 +7,7 @@ import {
 
 export const SOMETHING_ELSE_TEXT = "Something else (no points)";
 
-/** What an answer's button says. A proposal also shows the notation that it would write. */
+/** What an answer's button says. A possible reading of a line also shows the words that it would write. */
 export function choiceText({ kind }: OpenQuestion, { answer, meaning }: Choice): string {
   const [, attribute = "", value = answer] = /^(\w+)=(.*)/.exec(answer) ?? [];
   if (kind === "rule" && value === SOMETHING_ELSE.id) return SOMETHING_ELSE_TEXT;

@@ -1,7 +1,6 @@
 import type { ReactElement, ReactNode } from "react";
 import { flushSync } from "react-dom";
 import {
-  type Choice,
   findBox,
   isAboutSize,
   messageOf,
@@ -102,13 +101,6 @@ function usePrompt(item: OpenItem, { diagram, marks, edit }: StepEditing): Promp
     line ? "Change this step" : "Add a step",
     () => edit(line ?? "new"),
   ];
-  const apply = (choices: readonly Choice[]): void =>
-    sheet.edit((text) =>
-      withEdits(
-        text,
-        choices.flatMap(({ edits }) => edits),
-      ),
-    );
 
   switch (item.kind) {
     case "unreadable":
@@ -136,13 +128,10 @@ function usePrompt(item: OpenItem, { diagram, marks, edit }: StepEditing): Promp
       };
     }
     case "proposals": {
-      const [first, second] = item.questions;
-      // Each has a line of its own, so their edits do not collide.
-      const guesses = item.questions.flatMap(({ choices }) => choices[0] ?? []);
+      const [first] = item.questions;
       return {
         title: first ? messageOf(first).what : title,
         form: first && <QuestionChoices question={first} />,
-        otherAction: second && [`Accept kata’s ${guesses.length} readings`, () => apply(guesses)],
       };
     }
     case "choose": {
@@ -150,7 +139,7 @@ function usePrompt(item: OpenItem, { diagram, marks, edit }: StepEditing): Promp
       const context = question.assumes && `${messageOf(question.assumes).what} That breaks.`;
       const otherAction: Action | undefined = confirmation && [
         "That’s my design",
-        () => apply([confirmation]),
+        () => sheet.edit((text) => withEdits(text, confirmation.edits)),
       ];
       if (run && answerBy === "phrase")
         return {

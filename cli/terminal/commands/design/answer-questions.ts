@@ -15,7 +15,7 @@ import { replayWorksheet } from "../../../../graders/worksheets/index.ts";
 import type { CliContext } from "../../../context.ts";
 import { wrap } from "../../../ui/text/wrap.ts";
 import { challengeOf } from "../../../ui/worksheet/next-step.ts";
-import { placeOf } from "../../../ui/worksheet/open-question-lines.ts";
+import { answerInWords, placeOf } from "../../../ui/worksheet/open-question-lines.ts";
 import { learnChallenge } from "./learn-challenge.ts";
 import { type OpenSheet, showAttack, showBlockedRun, showReading } from "./show-evidence.ts";
 
@@ -27,7 +27,7 @@ const MAX_ITEMS = 12;
 const CHOICE_MARGIN_COLUMNS = 18;
 
 /**
- * Goes through a sheet's proposals and questions, and saves each answer at once. Escape leaves the rest open.
+ * Goes through a sheet's unclear lines and open questions, and saves each answer at once. Escape leaves the rest open.
  * @throws KataError `cannot-write`
  */
 export async function answerQuestions(ctx: CliContext, opened: OpenSheet): Promise<void> {
@@ -36,7 +36,6 @@ export async function answerQuestions(ctx: CliContext, opened: OpenSheet): Promi
   const keyOf = (question: OpenQuestion): string =>
     `${question.lines[0]} ${diagnosticKey(question)}`;
   const learned = new Set<string>();
-  let offersAll = true;
   ctx.stdout.write(
     `${wrap(`kata has questions about your design. It writes each answer into ${withoutControls(shown)}, and keeps your words. Esc goes to the report.`, ctx.columns)}\n`,
   );
@@ -50,7 +49,6 @@ export async function answerQuestions(ctx: CliContext, opened: OpenSheet): Promi
     const proposals = open.filter(({ kind }) => kind === "proposal");
     const [question] = [...proposals, ...open];
     if (question === undefined) return;
-    const isBatch: boolean = offersAll && proposals.length > 1;
     const challenge = challengeOf(report, question, question.lines[0]);
     const isNew = !learned.has(keyOf(question));
     if (isNew)
@@ -60,15 +58,12 @@ export async function answerQuestions(ctx: CliContext, opened: OpenSheet): Promi
         challenge?.title ?? "",
         replayWorksheet(system, sheet, report, opened.set),
       );
-    const edits = await (isBatch
-      ? confirmAll(ctx, proposals)
-      : choose(ctx, question, text, open.length, isNew && challenge !== undefined));
+    const edits = await choose(ctx, question, text, open.length, isNew && challenge !== undefined);
     if (edits === undefined) return;
     if (edits === LEARN) {
       learned.add(keyOf(question));
       ctx.stdout.write(`\n${learnChallenge(ctx, system, report, challenge?.id ?? "", file)}`);
-    } else if (edits.length === 0 && isBatch) offersAll = false;
-    else if (edits.length === 0) skipped.add(keyOf(question));
+    } else if (edits.length === 0) skipped.add(keyOf(question));
     else if (readWorksheetText(file, shown) === text) {
       save(file, withEdits(text, edits));
       showReading(ctx, question, edits);
@@ -79,24 +74,6 @@ export async function answerQuestions(ctx: CliContext, opened: OpenSheet): Promi
 
 /** No edits for "not now", and undefined for Escape. */
 type Edits = Choice["edits"] | typeof LEARN | undefined;
-
-async function confirmAll(ctx: CliContext, proposals: readonly OpenQuestion[]): Promise<Edits> {
-  const edits = proposals.flatMap(({ choices }) => choices[0]?.edits ?? []);
-  const lines = edits.flatMap(({ line, text }) =>
-    text.split("\n").map((it) => `${String(line).padStart(5)}  ${withoutControls(it.trim())}\n`),
-  );
-  ctx.stdout.write(
-    `\nSome lines are not exact. kata proposes these, with your words behind the brackets:\n\n${lines.join("")}`,
-  );
-  const answer = await select({
-    message: "Is that what you mean?",
-    options: [
-      { value: false, label: "Go through them one by one" },
-      { value: true, label: `Yes, confirm all ${proposals.length}` },
-    ],
-  });
-  return typeof answer === "symbol" ? undefined : answer ? edits : [];
-}
 
 async function choose(
   ctx: CliContext,
@@ -110,10 +87,10 @@ async function choose(
   const options = question.choices.map(({ answer, meaning }, value) => ({
     value,
     label: wrap(
-      withoutControls((isRule && meaning) || answer),
+      withoutControls((isRule && meaning) || answerInWords(answer)),
       ctx.columns - CHOICE_MARGIN_COLUMNS,
     ).replaceAll("\n", "\n  "),
-    ...(meaning !== "" && { hint: withoutControls(isRule ? answer : meaning) }),
+    ...(meaning !== "" && { hint: withoutControls(isRule ? answerInWords(answer) : meaning) }),
   }));
   const skip = { value: SKIP, label: "Skip for now" };
   const perStep = splitBySteps(question, sheet);
@@ -122,8 +99,8 @@ async function choose(
   const place = question.rule === "ask-policy" ? "" : `${placeOf(question)}; `;
   const chosen = await select({
     message: withoutControls(`${words} (${place}${openCount} open)`),
-    // Enter alone must never pick a guard or a key.
-    options: isRule ? [skip, ...options, ...split, ...learn] : [...options, skip],
+    // Enter alone must never pick a reading, a guard or a key.
+    options: isRule ? [skip, ...options, ...split, ...learn] : [skip, ...options],
     maxItems: MAX_ITEMS,
   });
   if (typeof chosen === "symbol") return undefined;

@@ -10,6 +10,7 @@ import {
   parseStageScript,
   percent,
   previewOf,
+  readableLine,
   readBoard,
   type ShownDesign,
   type Stage,
@@ -182,9 +183,10 @@ function codeBlock(heading: string, lines: readonly string[]): string {
   return ["```text", heading, ...lines.map(withArrows), "```"].join("\n");
 }
 
-/** Mermaid's arrows, as a reader would draw them. `~>` does not wait for an answer. */
-function withArrows(step: string): string {
-  return step
+/** A line in readable form, with Mermaid's arrows as a reader would draw them. `~>` does not wait for an answer. */
+function withArrows(line: string): string {
+  return readableLine(line)
+    .replace(/(?<=[>)].*: .+) \[\] /, " // ")
     .replace(/-{1,2}>>/, " -> ")
     .replace("-)", " ~> ")
     .replace(": [] ", ": ")

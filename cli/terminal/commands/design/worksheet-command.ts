@@ -1,6 +1,6 @@
 import { readFileSync, statSync } from "node:fs";
 import { dirname, join, resolve } from "node:path";
-import { renderMarkdown } from "../../../../graders/worksheets/index.ts";
+import { renderMarkdown, renderReadable } from "../../../../graders/worksheets/index.ts";
 import {
   type Audience,
   createVariant,
@@ -94,7 +94,9 @@ export async function run(
   writeWorksheet(ctx, file, isScript ? withChecksum(text) : text, system.slug, (existing) =>
     audience === "interviewer"
       ? isReplaceablePage(existing) || matchesChecksum(existing)
-      : isPristine(existing, { ...request, audience }, renderMarkdown),
+      : [renderMarkdown, renderReadable].some((render) =>
+          isPristine(existing, { ...request, audience }, render),
+        ),
   );
   if (audience === "candidate" && isOwnSheet(workspace, system.slug, file))
     recordBlankSheet(ctx, workspace, system.slug);
@@ -169,7 +171,7 @@ async function writeForReviewer(
 }
 
 async function renderAs(format: Format, request: MarkdownRequest): Promise<string> {
-  const markdown = renderMarkdown(request);
+  const markdown = renderReadable(request);
   if (format === "md") return markdown;
   const { renderPage } = await import("./page/render-page.ts");
   return renderPage(markdown, request);

@@ -23,9 +23,9 @@ export const TO_DO = {
   "lines-to-confirm": (p: { count: number }): Message => ({
     what:
       p.count === 1
-        ? "Confirm what one of your lines means."
-        : `Confirm what ${p.count} of your lines mean.`,
-    why: "A line in English counts only once you have confirmed what it does.",
+        ? "Say what one of your lines means."
+        : `Say what ${p.count} of your lines mean.`,
+    why: "kata does not guess, so an unclear line counts only once you pick a reading or reword it.",
   }),
   "boxes-to-add": (): Message => ({
     what: "Add your first boxes, starting with a service that the client can call.",

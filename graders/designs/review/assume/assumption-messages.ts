@@ -1,3 +1,4 @@
+import { settingPhrase } from "../../sheet/drawing/print-phrase.ts";
 import { ATTRIBUTES, isAttributeName } from "../../task/attributes.ts";
 import type { Message, Messages } from "../../text/message.ts";
 
@@ -29,7 +30,7 @@ const PLAIN_CASES: Readonly<Record<string, readonly [subject: string, assumed: s
 function described({ attribute, value }: Setting): string {
   if (attribute === "partition") return `that you partition ${value}`;
   const meaning = isAttributeName(attribute) ? ATTRIBUTES[attribute].choices[value] : undefined;
-  return `\`${attribute}=${value}\`${meaning === undefined ? "" : ` (“${meaning}”)`}`;
+  return `\`${settingPhrase(attribute, value)}\`${meaning === undefined ? "" : ` (“${meaning}”)`}`;
 }
 
 export const ASSUMPTIONS = {

@@ -53,6 +53,8 @@ export interface DesignVerdict {
   readonly problems: readonly DesignNote[];
   readonly remarks: readonly DesignNote[];
   readonly paths: readonly PathVerdict[];
+  /** By line, the words of steps that kata has given no meaning. A comment is not listed. */
+  readonly ignoredWords?: readonly { readonly line: number; readonly words: readonly string[] }[];
   /** Whether every request works, so that all checks have run. Until then, the load is partial. */
   readonly isComputed: boolean;
   readonly hasLoad: boolean;

@@ -49,7 +49,7 @@ export function judgeReading(
   const { calculation } = run;
   const { blueprint } = calculation;
   const parts = sheet.design ?? NO_DESIGN;
-  const { problems, remarks, proposals } = blueprint.design;
+  const { problems, remarks, proposals, ignoredWords = [] } = blueprint.design;
   const ruled = (checks: readonly Check[]): Check[] =>
     checks.map((check) => {
       const adapted = { ...check, faults: check.faults.map((it) => format.adaptFinding(it)) };
@@ -112,6 +112,7 @@ export function judgeReading(
       blueprint,
       notCheckedIn(blueprint, { isComputed, checks, beliefs, sizedByKata }),
     ),
+    ...(ignoredWords.length > 0 && { ignoredWords }),
     ...(followUps.length > 0 && { followUps }),
     ...(isComputed && totals),
     credit: isComputed

@@ -1,12 +1,16 @@
+import { sequence } from "@mermaid-js/diagram-sequence";
 import { expect, test } from "vitest";
 import { withoutValues } from "../../../fixtures/answers-without-values.ts";
 import { PACKAGE_ROOT } from "../../../files/package-root.ts";
 import { editedSheet } from "../../../fixtures/design-sheet.ts";
-import { messageIn, parseMessage } from "../../sheet/drawing/step-label.ts";
-import { printPhrases } from "../../sheet/drawing/print-phrase.ts";
-
+import { defaultSubject } from "../../../fixtures/default-subject.ts";
+import { renderMarkdown, renderReadable } from "../../../worksheets/render-markdown.ts";
+import { loadSystem } from "../../authoring/open/load-system.ts";
+import { parseWorksheet } from "../../sheet/document/parse-worksheet.ts";
+import { parseMessage } from "../../sheet/drawing/step-label.ts";
 import { findSystems } from "../../task/find-systems.ts";
-import type { NumberedLine } from "../../text/numbered-line.ts";
+import type { System } from "../../task/system.ts";
+import { createVariant } from "../../task/variant.ts";
 import { blueprintFor } from "./blueprint-for.ts";
 import { judgeDesign } from "./judge-design.ts";
 
@@ -31,23 +35,47 @@ function uberWith(old: RegExp, label: string, edition = 4) {
   };
 }
 
-function inPhrases({ line, text }: NumberedLine): NumberedLine {
-  if (!/-[>)].*:.*\[\w+=/.test(text)) return { line, text };
-  return { line, text: `${text.split(":")[0]}: ${printPhrases(messageIn(text).parts)}` };
+/** Each problem is graded in the edition of new sheets and in one of these, since all five would take a minute. */
+const OTHER_EDITIONS = [1, 2, 3, 5];
+
+function verdictOn(system: System, text: string, edition: number) {
+  const subject = defaultSubject(system, system.design, edition);
+  const { checks, boxes, credit, challenges, questions, uncountedWords } = judgeDesign(
+    subject,
+    parseWorksheet(text),
+    OPTIONS,
+  );
+  return { checks, boxes, credit, challenges, uncountedWords, questionCount: questions.length };
 }
 
-test.each([...findSystems(PACKAGE_ROOT).keys()])(
-  "our %s gets the same verdict in phrases",
-  (slug) => {
-    const { subject, sheet } = editedSheet(slug, { edits: [] }, 4);
-    const requests = sheet.design.requests.map((it) => ({ ...it, lines: it.lines.map(inPhrases) }));
-    const design = { ...sheet.design, requests, jobs: sheet.design.jobs.map(inPhrases) };
-    const [ours, phrased] = [sheet, { ...sheet, design }].map((it) => {
-      const { checks, boxes, credit } = judgeDesign(subject, it, OPTIONS);
-      return { checks, boxes, credit };
-    });
-    expect(design).not.toEqual(sheet.design);
-    expect(phrased).toEqual(ours);
+test.each(
+  [...findSystems(PACKAGE_ROOT).keys()].map(
+    (slug, at) => [slug, OTHER_EDITIONS[at % OTHER_EDITIONS.length]!] as const,
+  ),
+)(
+  "our %s is valid Mermaid in readable form, and gets the same verdict in editions 4 and %i",
+  (slug, other) => {
+    const system = loadSystem(PACKAGE_ROOT, slug);
+    const variant = createVariant(system);
+    const request = {
+      variant,
+      audience: "answers",
+      prefix: "decimal",
+      hints: false,
+      katas: [],
+    } as const;
+    for (const edition of [4, other]) {
+      const stored = renderMarkdown({ ...request, edition });
+      const readable = renderReadable({ ...request, edition });
+      expect(readable).not.toBe(stored);
+      expect(verdictOn(system, readable, edition)).toEqual(verdictOn(system, stored, edition));
+      for (const [, diagram = ""] of readable.matchAll(
+        /^```mermaid\n(sequenceDiagram[^]*?)^```/gm,
+      )) {
+        const { diagnostics } = sequence.parse(diagram, { config: {} } as never);
+        expect(diagnostics.filter(({ severity }) => severity === "error")).toEqual([]);
+      }
+    }
   },
 );
 

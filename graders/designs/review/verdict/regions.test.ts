@@ -31,7 +31,7 @@ test.each([
 
 test("the report says how a step was read", () => {
   expect(stepsOf(judged({ write: "leader-quorum" }), "put")[1]).toBe(
-    "API writes rows to DB (at the one leader, by quorum, two round trips between regions, copy=leader-quorum, guard=state)",
+    "API writes rows to DB (at the one leader, by quorum, two round trips between regions, only if a condition holds, in the leader region with a quorum)",
   );
 });
 

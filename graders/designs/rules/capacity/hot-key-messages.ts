@@ -22,7 +22,7 @@ const FROM_DYNAMODB = "For a key-value store, kata assumes DynamoDB's limit.";
 
 const IN_BATCHES = {
   ...inNotation(
-    "For batches, put the step between the lines `loop every 1s` and `end`. For several rows, add `[route=salted]`.",
+    "For batches, put the step between the lines `loop every 1s` and `end`. For several rows, add `with a salted key`.",
   ),
   app: "To write in batches, select the step, and enter a time under “Runs every”.",
 };

@@ -26,7 +26,7 @@ const MESSAGES = {
       hint: "Send all writes of a row to one leader region, or have a majority of the regions agree on each write.",
       lesson: "conflicts",
       action: {
-        ...inNotation("Say in the step who decides, as in `[copy=leader]`."),
+        ...inNotation("Say in the step who decides, as in `in the leader region`."),
         app: CHANGE_REPLICAS,
       },
     }),

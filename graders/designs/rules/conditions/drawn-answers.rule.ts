@@ -1,3 +1,4 @@
+import { settingPhrase } from "../../sheet/drawing/print-phrase.ts";
 import type { Blueprint } from "../../calculate/blueprint.ts";
 import type { Hop } from "../../design/design.ts";
 import { isRecordOfKeys } from "../../design/retry-keys.ts";
@@ -47,7 +48,10 @@ const MESSAGES = {
     }),
     headline: (p) => ["This step breaks a guarantee", asSentence(p.breaks)],
     examples: [
-      { breaks: "a celebrity's tweet takes 100M writes", fix: "`except=largest` on this step" },
+      {
+        breaks: "a celebrity's tweet takes 100M writes",
+        fix: "`except for the largest accounts` on this step",
+      },
     ],
   }),
   "scenario-not-checked": defineMessage({
@@ -141,10 +145,10 @@ export function statedAnswer(
   return undefined;
 }
 
-/** The attributes that give an option, as a clause such as "`fail=hedge` on this step". */
+/** The attributes that give an option, as a clause such as "`with a hedged request` on this step". */
 function attributesText(attributes: Readonly<Record<string, string[]>>): string {
   const pairs = Object.entries(attributes).map(([name, [value = ""]]) =>
-    /^[<>]/.test(value) ? `a \`${name}\` ${value}` : `\`${name}=${value}\``,
+    /^[<>]/.test(value) ? `a \`${name}\` ${value}` : `\`${settingPhrase(name, value)}\``,
   );
   return `${listText(pairs)} on this step`;
 }

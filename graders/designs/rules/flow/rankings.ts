@@ -26,7 +26,7 @@ export const RANKING_MESSAGES = {
     word: (p: Access & { caller: string }): Message => ({
       what: `${p.caller} asks one machine of ${p.box}, but each machine has only its own share of \`${p.data}\`.`,
       why: "The leaders on all other machines are missing from the list.",
-      hint: "Ask every machine with `route=all`, and merge the responses.",
+      hint: "Send the call `to every machine`, and merge the responses.",
     }),
     headline: (p) => ["The list misses most leaders", `Only one machine of ${p.box} is asked.`],
     examples: [{ data: "counts", box: "Counter", caller: "Ranker" }],
@@ -36,7 +36,7 @@ export const RANKING_MESSAGES = {
     word: (p: Access & { key: string }): Message => ({
       what: `The events of one \`${p.key}\` are spread over the machines of ${p.box}, and no step adds up their \`${p.data}\` before the ranking.`,
       why: "An entry that just misses the list on every machine can have the largest total of all.",
-      hint: `Send the events with \`route=by:${p.key}\`, or have the server that ranks add up all parts first: \`write ${p.data} [mode=add]\`.`,
+      hint: `Send the events \`routed by ${p.key}\`, or have the server that ranks add up all parts first: \`increment ${p.data}\`.`,
     }),
     headline: (p) => ["The list misses a winner", `No machine of ${p.box} has a whole total.`],
     examples: [{ data: "counts", box: "Counter", key: "videoID" }],

@@ -22,7 +22,7 @@ export const TOTAL_MESSAGES = {
     word: (p: Access & { writer: string }): Message => ({
       what: `${boxSubject(p.writer)} overwrites \`${p.data}\` in ${p.box}, but has seen only the latest events.`,
       why: "If a row says 1,000 and three more events arrive, that row then says 3.",
-      hint: `Add to the row with \`write ${p.data} [mode=add]\`, or first keep the whole sum in the memory of ${p.writer}.`,
+      hint: `Add to the row with \`increment ${p.data}\`, or first keep the whole sum in the memory of ${p.writer}.`,
     }),
     headline: (p) => [
       "Each write erases the total",

@@ -63,7 +63,9 @@ const MESSAGES = {
       why: "Each shard commits by itself, so these writes are not one transaction.",
       hint: "Partition both by the same key, or write one of them first and let an outbox or a job finish the other.",
       lesson: "atomicity",
-      action: inEveryFace("Change the design, and then remove `shard=own` from the step."),
+      action: inEveryFace(
+        "Change the design, and then remove `on each shard independently` (`shard=own`) from the step.",
+      ),
     }),
     headline: (p) => [
       "A crash splits a transaction",

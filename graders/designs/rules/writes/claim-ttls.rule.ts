@@ -32,7 +32,7 @@ const MESSAGES = {
     word: (p: Expiry & { reason: string; needsLongerTtl?: boolean }): Message => ({
       what: `\`${p.data}\` in ${p.box} expires after ${seconds(p.ttlSeconds)}, but is needed for about ${seconds(p.limitSeconds)}.`,
       why: `Nothing renews it, so ${p.reason}.`,
-      hint: `Once the lease is confirmed, store it without a TTL, as in \`write ${p.data} [guard=state]\`, and release it at the end.`,
+      hint: `Once the lease is confirmed, store it without a TTL, as in \`update ${p.data} only if status is unchanged\`, and release it at the end.`,
       ...(p.needsLongerTtl && { why: asSentence(p.reason), hint: "Give the write a longer TTL." }),
       ...(p.isTimer && {
         what: `A timer releases \`${p.data}\` in ${p.box} after ${seconds(p.ttlSeconds)}, but that data is needed for about ${seconds(p.limitSeconds)}.`,

@@ -1,3 +1,4 @@
+import { stepPhrase } from "../../sheet/drawing/print-phrase.ts";
 import { inNotation, type Message } from "../../text/message.ts";
 import { defineMessage } from "../rule.ts";
 
@@ -64,14 +65,14 @@ export const COLUMN_MESSAGES = {
           why,
           hint: `Use a column like \`${p.wanted ?? example}\`, and add it if the table has none.`,
         };
+      const [name = "", value = ""] = p.attribute.split("=");
+      const withColumn = stepPhrase("write", p.data, { [name]: value, column: "yourColumn" });
       const column = p.named === undefined ? "column" : `column \`${p.named}\``;
       return {
         what: `A step on \`${p.data}\` needs ${holds}, but the table \`${p.table}\` has no ${column} for that.`,
         why,
         hint: `Add something like \`${p.wanted ?? example}\` to the table.`,
-        action: inNotation(
-          `If another column does the job, name it: \`[${p.attribute}, column=…]\`.`,
-        ),
+        action: inNotation(`If another column does the job, name it: \`${withColumn}\`.`),
       };
     },
     headline: (p) => [

@@ -16,7 +16,7 @@ export const UNIQUE_UPSERT_MESSAGES = {
     word: (p: { data: string }): Message => ({
       what: `This write relies on a unique key of \`${p.data}\`, but replaces any row with the same primary key. What refuses the second request?`,
       why: "An upsert never violates its own key, so both requests succeed.",
-      hint: `Let a duplicate fail, with \`write ${p.data} [guard=unique, mode=insert]\`.`,
+      hint: `Let a duplicate fail, with \`insert ${p.data} only if absent\`.`,
     }),
     examples: [{ data: "reservations" }],
   }),

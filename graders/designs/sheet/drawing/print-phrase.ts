@@ -1,5 +1,7 @@
 import type { Attributes } from "../../task/attributes.ts";
-import { printPart } from "../reader/print-step.ts";
+import { takeClauses } from "../phrases/take-clauses.ts";
+import { printBrackets } from "../reader/brackets.ts";
+import { printPart, takeValues } from "../reader/print-step.ts";
 import { isAccess, VERBS } from "../reader/verb-table.ts";
 import { stemFor } from "../reader/tokenize.ts";
 import { messageIn, type MessagePart, withAttribute } from "./step-label.ts";
@@ -7,6 +9,19 @@ import { messageIn, type MessagePart, withAttribute } from "./step-label.ts";
 /** What a step does: `update drivers only if status is unchanged`. */
 export function stepPhrase(verb: string, data: string, attributes: Attributes): string {
   return printPhrases([{ words: `${verb} ${data}`.trim(), pairs: Object.entries(attributes) }]);
+}
+
+/** One attribute as its phrase, such as `with a lock`, or as `name=value` if it has none. */
+export function settingPhrase(name: string, value: string): string {
+  return attributePhrases({ [name]: value }).join(", ");
+}
+
+/** A step's attributes as phrases, for a text that names the operation itself. One without a phrase is `name=value`. */
+export function attributePhrases(attributes: Attributes): string[] {
+  const left = new Map(Object.entries(attributes));
+  const values = takeValues("write", left, "clause");
+  const clauses = takeClauses(left).map((it) => it.replace(/^and /, ""));
+  return [...values, ...clauses, ...[...left].map((pair) => printBrackets([pair]).slice(1, -1))];
 }
 
 /** The label of a sheet's line in phrases, with one more attribute on one of its parts. */

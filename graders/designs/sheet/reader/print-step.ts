@@ -85,7 +85,12 @@ function takeVerb({ verb, isNewData = false }: PrintedPart, left: Map<string, st
   return modeVerb;
 }
 
-function takeValues(verb: string, left: Map<string, string>, place: ConditionPlace): string[] {
+/** The `set` and `where` clauses. Their attributes are removed from `left`. */
+export function takeValues(
+  verb: string,
+  left: Map<string, string>,
+  place: ConditionPlace,
+): string[] {
   const assigned = verb === "write" ? readColumnValues(left.get("set")) : [];
   const conditions = readColumnValues(left.get("where")).map((it) => printComparison(it, "is"));
   if (assigned.length > 0) left.delete("set");

@@ -1,0 +1,65 @@
+import type { Design } from "../design/design.ts";
+import { withEdits } from "../design/open-question.ts";
+import type { Subject } from "../review/verdict/subject.ts";
+import { parseWorksheet } from "../sheet/document/parse-worksheet.ts";
+import { NO_DESIGN } from "../sheet/document/read-design-parts.ts";
+import { readableLine } from "../sheet/drawing/readable-line.ts";
+import type { NumberedLine } from "../text/numbered-line.ts";
+
+/** Something that the reader has made of a line, in a form that can be compared. */
+interface Fact {
+  readonly line: number | undefined;
+  readonly key: string;
+}
+
+/**
+ * A worksheet with its steps in readable form, which gets the same grade. A step keeps its brackets if the worksheet's
+ * edition would read its phrases differently.
+ */
+export function readableSheet(subject: Subject, text: string): string {
+  const sheet = parseWorksheet(text);
+  const { requests, jobs } = sheet.design ?? NO_DESIGN;
+  const stored = subject.format.read(subject, sheet);
+  let edits: NumberedLine[] = [];
+  for (const { line, text: step } of [...requests.flatMap(({ lines }) => lines), ...jobs]) {
+    const readable = readableLine(step);
+    if (readable !== step) edits.push({ line, text: readable });
+  }
+  while (edits.length > 0) {
+    const printed = withEdits(text, edits);
+    const read = subject.format.read(subject, parseWorksheet(printed));
+    // A question hides the steps below it, so steps are compared only once no question is new.
+    const doubted = differences(doubtsIn(stored), doubtsIn(read));
+    const misread = doubted.length > 0 ? doubted : differences(stepsIn(stored), stepsIn(read));
+    if (misread.length === 0) return printed;
+    const kept = edits.filter(({ line }) => misread.every((it) => it.line !== line));
+    if (kept.length === edits.length) break;
+    edits = kept;
+  }
+  return text;
+}
+
+function doubtsIn({ problems, remarks, proposals, newlyRead = [] }: Design): Fact[] {
+  return [
+    ...[...problems, ...remarks].map(({ line, rule }) => ({ line, key: rule })),
+    ...proposals.map(({ lines, rule }) => ({ line: lines[0], key: rule })),
+    ...newlyRead.map(({ line }) => ({ line, key: "newly read" })),
+  ];
+}
+
+function stepsIn({ paths }: Design): Fact[] {
+  const facts: Fact[] = [];
+  for (const hop of paths.flatMap(({ hops }) => hops)) {
+    const { line, cachedReplyLine, verb, name, isDelete, part, attributes } = hop;
+    const key = JSON.stringify([verb, name, isDelete, part, Object.entries(attributes).toSorted()]);
+    facts.push({ line, key });
+    if (cachedReplyLine !== undefined) facts.push({ line: cachedReplyLine, key });
+  }
+  return facts;
+}
+
+function differences(a: readonly Fact[], b: readonly Fact[]): Fact[] {
+  const without = (facts: readonly Fact[], others: readonly Fact[]): Fact[] =>
+    facts.filter(({ line, key }) => !others.some((it) => it.line === line && it.key === key));
+  return [...without(a, b), ...without(b, a)];
+}
