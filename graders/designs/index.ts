@@ -86,7 +86,7 @@ export {
   stepPhrase,
 } from "./sheet/drawing/print-phrase.ts";
 export { techniqueOf } from "./sheet/phrases/take-clauses.ts";
-export { parseMessage } from "./sheet/drawing/step-label.ts";
+export type { ParsedMessage } from "./sheet/drawing/step-label.ts";
 export { type TypedStep, typedSteps } from "./sheet/drawing/typed-steps.ts";
 export { addTypedData } from "./sheet/edit/add-typed-data.ts";
 export { plainArrowsOf, rowsIn } from "./sheet/edit/board-contents.ts";

@@ -2,6 +2,7 @@ import type { Dialect } from "../../designs/sheet/edit/dialect.ts";
 import { branchOf, timerOf } from "./read-frames.ts";
 
 export const ENGLISH: Dialect = {
+  isTyped: false,
   parse: () => undefined,
   isMiss: (frame) => branchOf([frame]) === "miss",
   secondsIn: (frames) => timerOf(frames)?.seconds,

@@ -5,6 +5,7 @@ import {
   readBoard,
   type ShownDesign,
   type Step,
+  stepMessage,
 } from "../../../../graders/designs/index.ts";
 import { gistOf } from "../../whiteboard/text/edit-message.ts";
 import { detailsOf, type StepDetails } from "../../whiteboard/viewer/step-details.ts";
@@ -44,7 +45,7 @@ export function stepChanges(
 type Described = Pick<StepChange, "step" | "details">;
 
 function keyOf({ step }: Described): string {
-  return [step.from, step.to, gistOf(step.text)].join("\n");
+  return [step.from, step.to, gistOf(stepMessage(step))].join("\n");
 }
 
 /** A step that is removed in one place and new in another has moved. */

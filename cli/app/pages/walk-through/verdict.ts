@@ -1,4 +1,10 @@
-import { diagramAt, percent, readBoard, type Stage } from "../../../../graders/designs/index.ts";
+import {
+  diagramAt,
+  percent,
+  readBoard,
+  type Stage,
+  stepMessage,
+} from "../../../../graders/designs/index.ts";
 import { gistOf } from "../../whiteboard/text/edit-message.ts";
 import { askedDiagram, culpritsOf, type StageState } from "./stage-state.ts";
 
@@ -38,7 +44,8 @@ function nameOf(stage: Stage, place: string | number): string {
   if (typeof place === "string") return place;
   const { steps = [], id, name } = diagramAt(readBoard(stage.design.sheet), place) ?? {};
   const at = steps.findIndex(({ line }) => line === place);
-  const words = `“${gistOf(steps[at]?.text ?? "")}” at ${steps[at]?.to}`;
+  const gist = steps[at] === undefined ? "" : gistOf(stepMessage(steps[at]));
+  const words = `“${gist}” at ${steps[at]?.to}`;
   return id === askedDiagram(stage)
     ? `step ${at + 1} (${words})`
     : `step ${at + 1} of “${name}” (${words})`;

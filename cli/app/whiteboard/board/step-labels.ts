@@ -3,6 +3,7 @@ import {
   duration,
   type OpenQuestion,
   type Step,
+  stepMessage,
 } from "../../../../graders/designs/index.ts";
 import type { LabelLine } from "../layout/arrows/label-forms.ts";
 import type { Whiteboard } from "../state/whiteboard.ts";
@@ -54,7 +55,7 @@ export function labelsOn(
           badge: `${selected ? at + 1 : ""} ${mark ? MARKS[mark].sign : ""}`.trim(),
           line: step.line,
           // Cut the text at its first comma. The step list shows all of it.
-          text: gistOf(step.text).replace(/, .*/, ""),
+          text: gistOf(stepMessage(step)).replace(/, .*/, ""),
           time: ms > 0 ? (isOverloaded ? "overloaded" : duration(ms)) : "",
           mark,
           place: { diagram: diagram.id, step: at },

@@ -1,6 +1,6 @@
 import {
   isAnswerLine,
-  parseMessage,
+  stepMessage,
   printPhrases,
   readBoard,
   writtenPolicy,
@@ -75,13 +75,14 @@ function statementsIn(sheet: string): Statement[] {
     statements.push({ place: `Box ${row.box}`, text: cells.filter(Boolean).join(", ") });
   }
   for (const { id, steps } of diagrams)
-    for (const { from, to, text, frames, arrow, isReply, line } of steps) {
+    for (const step of steps) {
+      const { from, to, frames, arrow, isReply, line } = step;
       const remarks = [
         ...frames.map(({ label }) => label.replace("[] ", "")).filter(Boolean),
         ...(arrow === "open" ? ["async"] : []),
       ];
       const place = `${from} → ${to}${remarks.length > 0 ? ` (${remarks.join(", ")})` : ""}`;
-      const { parts, comment } = parseMessage(text);
+      const { parts, comment } = stepMessage(step);
       const phrased = parts.map(({ words, pairs = [] }) => ({
         words,
         pairs: pairs.filter(hasPhrase),

@@ -4,7 +4,7 @@ import {
   inOwnWords,
   isAnswerLine,
   ownNamesIn,
-  parseMessage,
+  stepMessage,
   readSheet,
   setDataMeaning,
   statementOf,
@@ -79,7 +79,7 @@ export function Readings({ diagram, listsAllNames, onEditStep, children }: Props
               </li>
             )
           );
-        const words = parseMessage(step.text).parts[0]?.words;
+        const words = stepMessage(step).parts[0]?.words;
         return (
           <li key={at}>
             <span>

@@ -2,20 +2,20 @@ import type { ReactElement } from "react";
 import {
   type AppliedLine,
   attributeOf,
+  ignoredText,
   lineNotesText,
   lineOf,
   type LinePlace,
   printLine,
 } from "../../../../graders/designs/index.ts";
 
-/** Says how kata reads a line, what its new phrases mean, and what else it changes. */
+/** Says how kata reads a line, what its new phrases mean, which words it ignores, and what else it changes. */
 export function LineReading({
   place,
   result,
   notes,
-  needsPick,
-}: AppliedLine & { readonly place: LinePlace; readonly needsPick: boolean }): ReactElement {
-  if (needsPick) return <p>Pick a suggestion, or reword the step.</p>;
+  ignored,
+}: AppliedLine & { readonly place: LinePlace }): ReactElement {
   const old = lineOf(place).parts;
   const meanings = new Set<string | undefined>();
   for (const [at, { attributes }] of (result ? lineOf(result).parts : []).entries())
@@ -33,6 +33,7 @@ export function LineReading({
           . {[...meanings].join(" ")}
         </p>
       )}
+      {ignored.length > 0 && <p>{ignoredText(ignored)}</p>}
       <p className="line-notes">{lineNotesText(notes)}</p>
     </>
   );

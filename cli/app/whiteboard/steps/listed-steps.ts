@@ -50,7 +50,7 @@ export function listSteps(
   return diagram.steps.map((step, index) => {
     const isFromProvider = findBox(board, step.from)?.kind === "external";
     const isInferred = inferred.has(step) && !isFromProvider;
-    const message = dialect.parse(step.text);
+    const message = dialect.parse(step);
     const said = message?.parts.map(({ words }) => words).join(" + ") ?? step.text;
     const before = diagram.steps[index - 1]?.frames ?? [];
     // Tag a block only at its first step. Tag a cache miss at every step, since kata may have inferred it.

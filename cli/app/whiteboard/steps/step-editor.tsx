@@ -8,7 +8,7 @@ import {
   useState,
 } from "react";
 import {
-  commentOnLine,
+  applyLine,
   completeLine,
   lineOf,
   type LinePlace,
@@ -16,7 +16,6 @@ import {
   printLine,
   type Step,
   type StepOption,
-  translateLine,
 } from "../../../../graders/designs/index.ts";
 import { Button } from "../../../ui/parts/button.tsx";
 import { keepingPlaces } from "../layout/keep-places.ts";
@@ -62,21 +61,12 @@ export function StepEditor({ place, onClose, onNoPhrase, tools }: Props): ReactE
   }, [id, active, typed, ui.stage]);
 
   const isChanged = typed.trim() !== "" && typed.trim() !== initial.trim();
-  const translated = isChanged ? translateLine(typed, place) : undefined;
-  const completions = isChanged ? completeLine(typed, place) : [];
+  const applied = isChanged ? applyLine(typed, place) : undefined;
   const menu = isChanged ? use(StepOptionsContext)(typed, place) : undefined;
-  const options: StepOption[] = menu ?? completions;
-  const draft = menu ? typed : (translated?.draft ?? typed);
-  const blank = PLACEHOLDER.exec(draft);
-  // One or two words may be the start of a suggestion.
-  const isSentence = typed.slice(initial.length).trim().split(" ").length > 2;
-  const hasMatch = completions.some(({ terms }) => !isSentence || terms?.length);
-  const isComment =
-    ui.stage === "trace" && translated?.notes[0]?.rule === "unread" && !blank && !hasMatch;
-  const applied = (isComment && commentOnLine(typed, place)) || translated;
-  const isAtBlank = (): boolean =>
-    draft === typed && field.current?.selectionStart === blank?.index;
-  const comment = typeof at === "number" ? "" : place.dialect.parse(at.text)?.comment;
+  const options: StepOption[] = menu ?? (isChanged ? completeLine(typed, place) : []);
+  const blank = PLACEHOLDER.exec(typed);
+  const isAtBlank = (): boolean => field.current?.selectionStart === blank?.index;
+  const comment = typeof at === "number" ? "" : place.dialect.parse(at)?.comment;
   const type = (line: string): void => {
     setTyped(line);
     setActive(-1);
@@ -94,7 +84,7 @@ export function StepEditor({ place, onClose, onNoPhrase, tools }: Props): ReactE
   const run = (): void => {
     if (applied === undefined) return onClose();
     const { result } = applied;
-    if (blank && !isAtBlank()) return complete(draft);
+    if (blank && !isAtBlank()) return complete(typed);
     if (result === undefined) {
       field.current?.focus();
       return setActive(0);
@@ -107,7 +97,7 @@ export function StepEditor({ place, onClose, onNoPhrase, tools }: Props): ReactE
     const chosen = options[active];
     if (chosen && (key === "Enter" || (key === "Tab" && !shiftKey && chosen.line))) pick(chosen);
     else if (key === "Enter" && menu?.length) setActive(0);
-    else if (key === "Tab" && !shiftKey && blank && !isAtBlank()) complete(draft);
+    else if (key === "Tab" && !shiftKey && blank && !isAtBlank()) complete(typed);
     else if (key === "Enter") run();
     else if (key === "ArrowDown" && options.length > 0) setActive((active + 1) % options.length);
     else if (key === "ArrowUp" && options.length > 0)
@@ -169,24 +159,19 @@ export function StepEditor({ place, onClose, onNoPhrase, tools }: Props): ReactE
       </div>
       <div id={`${id}-reading`} role="status">
         {applied ? (
-          <LineReading
-            place={place}
-            {...applied}
-            needsPick={applied.notes[0]?.rule === "unread" && options.length > 0 && !blank}
-          />
+          <LineReading place={place} {...applied} />
         ) : (
-          initial && (
-            <p>
-              Type how or when this step runs, in your own words.
-              {comment?.includes(" ") && ` Comment: “${unescaped(comment)}”`}
-            </p>
-          )
+          <p>
+            Type SQL (<code>INSERT INTO books</code>), Redis (<code>GET book:42</code>) or a verb (
+            <code>read books with a lock</code>).
+            {comment?.includes(" ") && ` Comment: “${unescaped(comment)}”`}
+          </p>
         )}
       </div>
       <footer>
         <Button
           variant={menu ? undefined : "primary"}
-          aria-disabled={applied && !applied.result && draft === typed}
+          aria-disabled={applied && !applied.result}
           onClick={run}
         >
           {ui.stage === "trace"

@@ -1,4 +1,4 @@
-import { parseMessage } from "../../../../graders/designs/index.ts";
+import type { ParsedMessage } from "../../../../graders/designs/index.ts";
 
 /** Decodes Mermaid's escapes for `#` and `;`. */
 export function unescaped(text: string): string {
@@ -6,7 +6,6 @@ export function unescaped(text: string): string {
 }
 
 /** What a message does, without its attributes; or else its comment. */
-export function gistOf(message: string): string {
-  const { parts, comment } = parseMessage(message);
+export function gistOf({ parts, comment }: ParsedMessage): string {
   return unescaped(parts.map(({ words }) => words).join(" + ") || comment);
 }

@@ -2,7 +2,7 @@ import {
   type Board,
   type DesignTask,
   findBox,
-  parseMessage,
+  stepMessage,
   type Step,
   type TypedStep,
   typedSteps,
@@ -11,5 +11,5 @@ import {
 /** A step's operations, as the grader parses them. Empty if the step is not in the typed notation. */
 export function typedParts(board: Board, task: DesignTask, step: Step): TypedStep[] {
   const [from, to] = [findBox(board, step.from), findBox(board, step.to)];
-  return (from && to && typedSteps({ from, to }, parseMessage(step.text), task)) ?? [];
+  return (from && to && typedSteps({ from, to }, stepMessage(step), task)) ?? [];
 }

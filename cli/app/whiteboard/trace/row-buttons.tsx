@@ -1,5 +1,5 @@
 import type { ReactElement } from "react";
-import { type Access, parseMessage } from "../../../../graders/designs/index.ts";
+import { type Access, stepMessage } from "../../../../graders/designs/index.ts";
 import { Icon } from "../../controls/icon.tsx";
 import { RowName } from "../board/box-face.tsx";
 import type { ListedStep } from "../steps/listed-steps.ts";
@@ -22,7 +22,7 @@ export function RowButtons({ box, row, steps, tracer }: Props): ReactElement {
       .filter(
         ({ step }) =>
           step.to === box &&
-          parseMessage(step.text).parts.some(({ words }) => words === `${verb} ${row}`),
+          stepMessage(step).parts.some(({ words }) => words === `${verb} ${row}`),
       )
       .map(({ number }) => number)
       .join(" ");

@@ -1,7 +1,7 @@
 import {
   type Diagram,
   type Frame,
-  parseMessage,
+  stepMessage,
   type Step,
   stepPhrase,
   spacedDuration,
@@ -28,7 +28,7 @@ const CONDITIONS = new Map([
 type Attributes = "all" | "unlessNoted" | "none";
 
 export function detailsOf({ steps }: Diagram, step: Step, shown: Attributes = "all"): StepDetails {
-  const { parts, comment } = parseMessage(step.text);
+  const { parts, comment } = stepMessage(step);
   const reply = steps.findLastIndex(({ isReply, to }) => isReply && to === steps[0]?.from);
   const isAfterReply = reply >= 0 && steps.indexOf(step) > reply;
   const wait = isAfterReply ? "after the reply" : step.arrow === "open" ? "not waited for" : [];
@@ -37,7 +37,7 @@ export function detailsOf({ steps }: Diagram, step: Step, shown: Attributes = "a
     .flatMap(([name, value]) => attributeLabel(name, value) ?? []);
   const remarks = [comment, ...step.notes.split("; ")]
     .map((it) => unescaped(it).trim())
-    .filter((it) => it !== "" && it !== gistOf(step.text))
+    .filter((it) => it !== "" && it !== gistOf(stepMessage(step)))
     .map((it) => it.charAt(0).toUpperCase() + it.slice(1));
   const hasAttributes = shown === "all" || (shown === "unlessNoted" && remarks.length === 0);
   return {
@@ -53,7 +53,9 @@ function conditionOf({ keyword, label, block, branch }: Frame, steps: readonly S
     const other = steps.find(({ frames }) =>
       frames.some((it) => it.block === block && it.branch !== branch),
     );
-    return other === undefined ? "in parallel" : `at the same time as “${gistOf(other.text)}”`;
+    return other === undefined
+      ? "in parallel"
+      : `at the same time as “${gistOf(stepMessage(other))}”`;
   }
   const [word = "", comment = ""] = unescaped(label)
     .split("[]")

@@ -1,5 +1,5 @@
 import { Fragment, type ReactElement, type ReactNode } from "react";
-import type { Step } from "../../../../graders/designs/index.ts";
+import { type Step, stepMessage } from "../../../../graders/designs/index.ts";
 import { gistOf } from "../text/edit-message.ts";
 import type { StepDetails } from "./step-details.ts";
 
@@ -12,12 +12,13 @@ interface Props {
 
 /** Describes a step in plain words, for readers who do not know the notation. */
 export function StepWords({ step, details, children }: Props): ReactElement {
-  const { from, to, text, isReply } = step;
+  const { from, to, isReply } = step;
   const { timing = [], facts = [] } = details ?? {};
   const ends = isReply ? `Reply from ${from}:` : from === to ? `In ${from}:` : `${from} → ${to}:`;
   return (
     <span className="step-words">
-      <span className="soft">{ends}</span> <strong translate="no">{gistOf(text)}</strong> {children}
+      <span className="soft">{ends}</span>{" "}
+      <strong translate="no">{gistOf(stepMessage(step))}</strong> {children}
       {timing.map((it, at) => (
         <Fragment key={at}>
           {" "}

@@ -1,8 +1,8 @@
 import type { Blueprint } from "../../calculate/blueprint.ts";
 import { hasField } from "../../rules/tables/picked-fields.ts";
+import { applyLine } from "../../sheet/line/apply-line.ts";
 import { addColumn } from "../../sheet/line/own-names.ts";
 import type { LinePlace } from "../../sheet/line/step-line.ts";
-import { translateLine } from "../../sheet/line/translate-line.ts";
 import type { Condition, FieldCondition } from "../../task/condition.ts";
 import { plainWords } from "../../text/words.ts";
 import type { OpenItem } from "./open-items.ts";
@@ -34,14 +34,16 @@ export function missingColumn(blueprint: Blueprint, item: OpenItem): MissingColu
   return column && entity && { ...column, table: ownTableName(blueprint, entity), isRequired };
 }
 
-/** Offers the column for words that name it and make no step, such as "check the expiry time". */
+/** Offers the column for unread words that name it, such as "check the expiry time". */
 export function offerColumn(
   { field, table, holds, isUnique }: MissingColumn,
   typed: string,
   place: LinePlace,
 ): { label: string; detail: string; edit: () => string } | undefined {
   const stem = plainWords(field).slice(0, STEM_LETTERS).trim();
-  if (!typed.toLowerCase().includes(stem) || translateLine(typed, place).result) return undefined;
+  const { result, ignored } = applyLine(typed, place);
+  const unread = result === undefined ? typed : ignored.join(" ");
+  if (!unread.toLowerCase().includes(stem)) return undefined;
   return {
     label: `Add the column ${field} to ${table}`,
     detail: `It holds ${holds}.`,

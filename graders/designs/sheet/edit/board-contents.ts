@@ -17,9 +17,9 @@ export function plainArrowsOf(board: Board): PlainArrow[] {
 export function rowsIn(board: Board, box: string, dialect: Dialect): string[] {
   const names = new Set<string>();
   for (const row of board.sketch.rows) if (row.box === box) names.add(row.name);
-  for (const { to, text, isReply } of stepsOf(board)) {
-    if (to !== box || isReply) continue;
-    for (const { words } of dialect.parse(text)?.parts ?? []) {
+  for (const step of stepsOf(board)) {
+    if (step.to !== box || step.isReply) continue;
+    for (const { words } of dialect.parse(step)?.parts ?? []) {
       const name = ACCESS.exec(words)?.[1];
       if (name !== undefined) names.add(name);
     }

@@ -1,12 +1,16 @@
 import type { Box } from "../../design/design.ts";
 import { labelOf, timerIn } from "../drawing/block-labels.ts";
 import type { Frame } from "../drawing/read-sequence.ts";
-import { type ParsedMessage, parseMessage } from "../drawing/step-label.ts";
+import type { ParsedMessage } from "../drawing/step-label.ts";
+import type { Step } from "./read-board.ts";
+import { stepMessage } from "./step-message.ts";
 
 /** How an editor reads and writes the steps of a sheet's format. */
 export interface Dialect {
-  /** A message's operations and attributes. Undefined if the message is free text. */
-  readonly parse: (message: string) => ParsedMessage | undefined;
+  /** Whether steps have operations and attributes. In the oldest format they are free text. */
+  readonly isTyped: boolean;
+  /** A step's operations and attributes. Undefined in the oldest format. */
+  readonly parse: (step: Step) => ParsedMessage | undefined;
   readonly isMiss: (frame: Frame) => boolean;
   /** The period of the innermost timer. */
   readonly secondsIn: (frames: readonly Frame[]) => number | undefined;
@@ -17,7 +21,8 @@ export interface Dialect {
 }
 
 export const TYPED: Dialect = {
-  parse: parseMessage,
+  isTyped: true,
+  parse: stepMessage,
   isMiss: (frame) => labelOf(frame) === "miss",
   secondsIn: (frames) => timerIn(frames)?.seconds,
   spell: (step) => step,

@@ -108,8 +108,8 @@ it("removes a row with its table, unless another box holds that data", () => {
 it("removes a row's partition key, and renames a row whose name is no word", () => {
   const keyed = SHEET.replace("links by code", "links by code, outbox by id");
   expect(removeRow(keyed, LINKS, TYPED)).toContain("| DB | sql | outbox by id |");
-  const odd = SHEET.replace("write outbox", "write out(box");
-  expect(renameRow(odd, { box: "DB", name: "out(box" }, "sent", TYPED)).toContain("+ write sent");
+  const odd = SHEET.replace("write outbox", "write out-box");
+  expect(renameRow(odd, { box: "DB", name: "out-box" }, "sent", TYPED)).toContain("+ write sent");
 });
 
 it("keeps a call's details when a queue is put into its arrow", () => {

@@ -1,6 +1,6 @@
 import { NO_DESIGN } from "../document/read-design-parts.ts";
 import { statementsIn } from "../drawing/read-statements.ts";
-import { type MessagePart, printMessage } from "../drawing/step-label.ts";
+import type { MessagePart } from "../drawing/step-label.ts";
 import { dropAbandonedArrows } from "./abandoned-arrows.ts";
 import { rowsIn } from "./board-contents.ts";
 import type { Dialect } from "./dialect.ts";
@@ -13,6 +13,7 @@ import { findTable, writeTable } from "./edit-tables.ts";
 import { keepDrawing } from "./keep-drawing.ts";
 import { findBox, readBoard, readSheet, type Step } from "./read-board.ts";
 import { editSketch, type Row } from "./sketch.ts";
+import { changedLabel } from "./step-message.ts";
 
 const ACCESS = /^(read|write|delete) +(\S+)$/;
 
@@ -85,12 +86,14 @@ export function moveRow(text: string, row: Row, box: string, dialect: Dialect): 
   // From the bottom up, so that the steps still to go keep their lines.
   for (const diagram of board.diagrams.toSorted((a, b) => b.line - a.line))
     for (const [index, step] of [...diagram.steps.entries()].toReversed()) {
-      const message = step.to === row.box && !step.isReply ? dialect.parse(step.text) : undefined;
+      const message = step.to === row.box && !step.isReply ? dialect.parse(step) : undefined;
       if (!message?.parts.some(isOwn)) continue;
       const parts = message.parts.filter((part) => !isOwn(part));
       if (parts.length > 0) {
-        const moved = printMessage({ parts: message.parts.filter(isOwn), comment: "" });
-        result = changeStep(result, diagram, step, { text: printMessage({ ...message, parts }) });
+        const moved = changedLabel(step, { parts: message.parts.filter(isOwn), comment: "" });
+        result = changeStep(result, diagram, step, {
+          text: changedLabel(step, { ...message, parts }),
+        });
         result = addStepBeside(result, diagram, step, { ...step, to: box, text: moved }, "after");
         continue;
       }
@@ -130,8 +133,8 @@ function rewriteKey(text: string, row: Row, rewrite: (key: string) => string): s
 
 /** Removes all accesses to a row. A step that becomes empty is deleted, except at a CDN, where it is a plain call. */
 function removeAccesses(text: string, row: Row, dialect: Dialect): string {
-  const isEmptied = ({ to, isReply, text: message }: Step): boolean => {
-    const parts = to === row.box && !isReply ? (dialect.parse(message)?.parts ?? []) : [];
+  const isEmptied = (step: Step): boolean => {
+    const parts = step.to === row.box && !step.isReply ? (dialect.parse(step)?.parts ?? []) : [];
     return parts.length > 0 && parts.every(({ words }) => ACCESS.exec(words)?.[2] === row.name);
   };
   let result = dropMisses(text, isEmptied, dialect);
@@ -152,14 +155,14 @@ function rewriteAccesses(
   let result = text;
   for (const diagram of readBoard(text).diagrams) {
     for (const step of diagram.steps) {
-      const message = step.to === row.box && !step.isReply ? dialect.parse(step.text) : undefined;
+      const message = step.to === row.box && !step.isReply ? dialect.parse(step) : undefined;
       if (!message?.parts.some(({ words }) => ACCESS.exec(words)?.[2] === row.name)) continue;
       const parts = message.parts.flatMap((part) => {
         const [, verb = "", name] = ACCESS.exec(part.words) ?? [];
         return name === row.name ? rewrite(part, verb) : part;
       });
       const said =
-        parts.length > 0 ? printMessage({ ...message, parts }) : dialect.comment(diagram.id);
+        parts.length > 0 ? changedLabel(step, { ...message, parts }) : dialect.comment(diagram.id);
       result = changeStep(result, diagram, step, { text: said });
     }
   }

@@ -55,7 +55,7 @@ function routeThrough(
     arrow,
     text: dialect.spell(words, end) || dialect.comment(diagram.isJob ? "run" : diagram.id),
   });
-  const words = dialect.parse(step.text)?.parts[0]?.words ?? "";
+  const words = dialect.parse(step)?.parts[0]?.words ?? "";
   const isBroker = box.capacity.role === "broker";
   const delivery = newStep(box, to, "deliver", "open");
   const isFed = from.capacity.role === "broker" || from.capacity.role === "store";
@@ -74,7 +74,7 @@ function routeThrough(
   }
   if (!OWN_WORK.test(words)) {
     // Move the call's attributes to the new `send` step.
-    const { parts = [], comment = "" } = dialect.parse(step.text) ?? {};
+    const { parts = [], comment = "" } = dialect.parse(step) ?? {};
     const pairs = parts.flatMap((part) => part.pairs ?? []);
     const detailed = printMessage({ parts: [{ words: arrival.text, pairs }], comment });
     const sent = pairs.length > 0 ? { ...arrival, text: detailed } : arrival;

@@ -1,29 +1,16 @@
-import { attributeOf } from "../../task/further-attributes.ts";
-import { findName, includesName, normalizeName } from "../../text/names.ts";
-import { wordsOf } from "../../text/words.ts";
-import { isAccess } from "../reader/verb-table.ts";
+import { findName } from "../../text/names.ts";
 import { isLogic } from "../edit/box-roles.ts";
 import { readBoard } from "../edit/read-board.ts";
-import { findPhrases, NEGATION, stemsOf } from "../phrases/find-phrases.ts";
-import { type Phrase, PHRASES, phrasesFavoring, SLOT } from "../phrases/phrase-table.ts";
+import { PHRASES, SLOT } from "../phrases/phrase-table.ts";
+import { stemFor } from "../reader/tokenize.ts";
+import { isAccess, VERBS } from "../reader/verb-table.ts";
 import { applyLine } from "./apply-line.ts";
-import { columnsOf, slotNames } from "./own-names.ts";
-import { targetsOf } from "./place-step.ts";
-import { ARROW, readLine, tidyLine, type TypedLine, withoutReasons } from "./read-line.ts";
-import { dataAt, verbFor } from "./read-operation.ts";
-import { lineOf, type LinePlace, PLACEHOLDER, printLine } from "./step-line.ts";
-import { TIMING } from "../phrases/timing-phrases.ts";
-
-interface Completion {
-  readonly label: string;
-  /** The technique's name, or where a name comes from. */
-  readonly detail?: string | undefined;
-  /** The whole line with this completion. */
-  readonly line: string;
-  /** The stems of the typed words that call for this completion. */
-  readonly terms?: readonly string[];
-  readonly isAmbiguous?: boolean;
-}
+import { ARROW } from "./find-ends.ts";
+import { namesIn } from "./new-names.ts";
+import { slotNames } from "./own-names.ts";
+import { readLine, tidyLine } from "./read-line.ts";
+import { type Completion, phrasesFor, replaceLast, type Unread, unreadIn } from "./search-line.ts";
+import { dataAt, lineOf, type LinePlace, PLACEHOLDER, printLine } from "./step-line.ts";
 
 const MAX_COMPLETIONS = 8;
 const AMOUNTS: Readonly<Record<string, readonly string[]>> = {
@@ -33,41 +20,42 @@ const AMOUNTS: Readonly<Record<string, readonly string[]>> = {
   name: [],
 };
 
-/** The ways to go on with a line: phrases for its unknown words, and the user's own names. */
+/** Stands in for a name that is yet to be typed, so that the rest of the line can be read. */
+const ANY_NAME = "x_x";
+
+/** The ways to go on with a line: its possible readings, phrases for its unread words, and the user's own names. */
 export function completeLine(written: string, place: LinePlace): Completion[] {
-  const typed = withoutReasons(tidyLine(written));
+  const typed = tidyLine(written);
   if (typed === "") return [];
-  const [, slot = ""] = PLACEHOLDER.exec(typed) ?? [];
-  const amounts = AMOUNTS[slot]?.map((label) => ({
-    label,
-    line: typed.replace(PLACEHOLDER, label),
-  }));
-  const line = readLine(typed, place);
-  const found: Completion[] =
-    amounts ??
-    (slot
-      ? namesFor(typed.replace(PLACEHOLDER, "_"), place)
-      : [
-          ...columnsFor(typed, line, place),
-          ...boxesFor(typed, line, place),
-          ...phrasesFor(typed, line, place),
-          ...operationsFor(typed, place),
-          ...namesFor(typed, place),
-        ].slice(0, MAX_COMPLETIONS));
-  if (!slot && !found.some((it) => it.terms?.length))
-    found.push(
-      ...askedPhrases(typed, line, place).filter((it) =>
-        found.every(({ label }) => label !== it.label),
-      ),
+  const [, slot] = PLACEHOLDER.exec(typed) ?? [];
+  if (slot !== undefined)
+    return (
+      AMOUNTS[slot]?.map((label) => ({ label, line: typed.replace(PLACEHOLDER, label) })) ??
+      namesFor(typed.replace(PLACEHOLDER, ANY_NAME), place)
     );
-  const distinct = found.filter((it) => found.find(({ label }) => label === it.label) === it);
-  return distinct.map((it) => ({ ...it, line: inStandardForm(it.line, place) }));
+  const unread = unreadIn(typed, place);
+  const { notes, offers } = applyLine(typed, place);
+  const phrases = phrasesFor(typed, unread, place);
+  const searched = [...phrases, ...operationsFor(typed, place), ...namesFor(typed, place)];
+  const found: Completion[] = [
+    ...columnsFor(typed, unread, place),
+    ...boxesFor(typed, notes[0]?.rule === "no-caller" ? notes[0].params.name : undefined, place),
+    ...offers,
+    ...searched.slice(0, MAX_COMPLETIONS),
+    ...(phrases.some(({ terms }) => terms?.length) ? [] : askedPhrases(typed, unread, place)),
+  ].map((it) => (offers.includes(it) ? it : { ...it, line: inStandardForm(it.line, place) }));
+  const stepOf = ({ line }: Completion): string => line.replace(/ \/\/ [^;]*/, "");
+  return found.filter(
+    (it) =>
+      it.line !== typed &&
+      found.find((other) => other.label === it.label || stepOf(other) === stepOf(it)) === it,
+  );
 }
 
 /** Every phrase for the attribute in question. Alphabetical, so that the order gives no answer away. */
 function askedPhrases(
   typed: string,
-  { unread: [unread] }: TypedLine,
+  unread: Unread | undefined,
   { asked }: LinePlace,
 ): Completion[] {
   if (!unread?.words.includes(" ")) return [];
@@ -76,30 +64,21 @@ function askedPhrases(
   )
     .map(({ text, technique }) => {
       const label = text.replace(SLOT, "<$1>");
-      return { label, detail: technique, line: replaceUnread(typed, unread.words, label) };
+      return { label, detail: technique, line: replaceLast(typed, unread.words, label) };
     })
     .toSorted((a, b) => a.label.localeCompare(b.label));
 }
 
 /** A line with its operation, and without the phrases that later ones replace. An unfinished line stays as typed. */
-function inStandardForm(typed: string, place: LinePlace): string {
+export function inStandardForm(typed: string, place: LinePlace): string {
+  if (PLACEHOLDER.test(typed) || ARROW.test(typed) || typeof place.at === "number") return typed;
   const line = readLine(typed, place);
-  return line.unread.length > 0 || (line.from ?? line.to ?? line.comment) !== undefined
-    ? typed
-    : printLine(line);
-}
-
-/** Replaces unknown words, which always end a clause. The same letters may also be inside a phrase. */
-export function replaceUnread(text: string, words: string, replacement: string): string {
-  const pieces = text.split(/(?=[,;[+])/);
-  const at = pieces.findLastIndex((it) => ` ${it.trimEnd()}`.endsWith(` ${words}`));
-  if (at < 0) return replaceLast(text, words, replacement);
-  return pieces.with(at, replaceLast(pieces[at] ?? "", words, replacement)).join("");
-}
-
-function replaceLast(text: string, old: string, replacement: string): string {
-  const at = text.lastIndexOf(old);
-  return at < 0 ? text : text.slice(0, at) + replacement + text.slice(at + old.length);
+  const isPlain =
+    "doubts" in line &&
+    line.doubts.length + line.ignored.length === 0 &&
+    (line.from ?? line.comment) === undefined &&
+    line.to.name === place.at.to;
+  return isPlain ? printLine(line) : typed;
 }
 
 function continues(name: string, begun: string): boolean {
@@ -107,11 +86,7 @@ function continues(name: string, begun: string): boolean {
 }
 
 /** The user's columns, once the line has reached a phrase's column, as in "only if sta". */
-function columnsFor(
-  typed: string,
-  { unread: [unread] }: TypedLine,
-  place: LinePlace,
-): Completion[] {
+function columnsFor(typed: string, unread: Unread | undefined, place: LinePlace): Completion[] {
   if (unread === undefined) return [];
   const { words, part } = unread;
   const found: Completion[] = [];
@@ -121,38 +96,31 @@ function columnsFor(
     for (const { label: column, detail } of slotNames(part, place, false)) {
       const label = `${lead} ${column}${tail}`;
       if (label.startsWith(words))
-        found.push({ label, detail, line: replaceUnread(typed, words, label) });
+        found.push({ label, detail, line: replaceLast(typed, words, label) });
     }
   }
   return found;
 }
 
-function boxesFor(typed: string, line: TypedLine, place: LinePlace): Completion[] {
+/** The boxes whose name the line has begun, or that can call its target. */
+function boxesFor(typed: string, uncalled: string | undefined, place: LinePlace): Completion[] {
   const { boxes } = readBoard(place.text);
-  const [head = ""] = ARROW.exec(typed) ?? [];
+  const [head = "", from = "", , to = ""] = ARROW.exec(typed) ?? [];
   const label = typed.slice(head.length);
   const named = (begun: string, write: (name: string) => string): Completion[] =>
     boxes
       .filter(({ name }) => continues(name, begun))
       .map(({ name, kind }) => ({ label: name, detail: kind, line: write(name) }));
-  const isBegun = (name = ""): boolean => boxes.every((box) => box.name !== name);
-  if (line.from !== undefined && isBegun(line.from))
-    return named(line.from, (name) => `${name} -> ${line.to ? `${line.to}: ${label}` : ""}`);
-  if (head !== "" && isBegun(line.to))
-    return named(line.to ?? "", (name) => `${line.from ?? ""} -> ${name}: ${label}`);
-  const [note] = applyLine(typed, place).notes;
-  if (note?.rule === "no-target")
-    return targetsOf(line, place).map(({ name }) => ({
-      label: `→ ${name}`,
-      line: `-> ${name}: ${label}`,
-    }));
-  if (note?.rule === "no-caller")
+  const isBegun = (name: string): boolean => boxes.every((box) => box.name !== name);
+  if (from !== "" && isBegun(from))
+    return named(from, (name) => `${name} -> ${to && `${to}: ${label}`}`);
+  if (head !== "" && isBegun(to)) return named(to, (name) => `${from} -> ${name}: ${label}`);
+  if (uncalled !== undefined)
     return boxes.filter(isLogic).map(({ name }) => ({
-      label: `${name} → ${note.params.name}`,
-      line: `${name} -> ${note.params.name}: ${label}`,
+      label: `${name} → ${uncalled}`,
+      line: `${name} -> ${uncalled}: ${label}`,
     }));
   const [, lead, begun = ""] = /^(call|.* (?:in|to|from)) (.+)$/.exec(typed) ?? [];
-  if (line.unread.length === 0) return [];
   return lead ? named(begun, (name) => `${lead} ${name}`) : named(typed, (name) => `${name} -> `);
 }
 
@@ -162,7 +130,7 @@ function operationsFor(typed: string, place: LinePlace): Completion[] {
   const [first = ""] = begun.split(" ");
   if (begun === "") return [];
   const { work, providers } = place.subject.task;
-  const verbs = isAccess(verbFor(first)) ? [first] : ["write", "read", "delete"];
+  const verbs = isAccess(VERBS.get(stemFor(first))?.means) ? [first] : ["write", "read", "delete"];
   const operations = [
     ...verbs.flatMap((verb) => dataAt(place).map((data) => `${verb} ${data}`)),
     ..."send deliver relay call hold push reply".split(" "),
@@ -175,117 +143,21 @@ function operationsFor(typed: string, place: LinePlace): Completion[] {
     .map((label) => ({ label, line: replaceLast(typed, begun, label) }));
 }
 
-/** The phrases for the first unknown words of a line, best first. */
-export function phrasesFor(typed: string, line: TypedLine, place: LinePlace): Completion[] {
-  const [unread] = line.unread;
-  if (unread === undefined) return [];
-  const { words, part } = unread;
-  const verb = part.verb === "reply" || (part.verb === "" && line.to) ? "call" : part.verb;
-  if (verb === "") return [];
-  // In SQL, the columns before WHERE are written and not compared. The "id" in "request id" is not the column `id`.
-  const condition = words
-    .replace(/.* where |\bas .*key\b/i, "")
-    .replace(/(?<!\b(?:on|by))[ _]id\b/gi, "id");
-  const names = slotNames(part, place, true)
-    .map(({ label }) => label)
-    .filter(
-      (name) => includesName(condition, name) || includesName(condition, normalizeName(name)),
-    );
-  if (names.length === 0) names.push(...(words.match(/\b[a-z]+(?:_|(?=[A-Z]))\w+\b(?!\()/g) ?? []));
-  if (
-    names.length === 0 &&
-    /\b(?:still|is|are|from) (?:available|free|pending|open|held|active|requested)/.test(words)
-  )
-    names.push(...columnsOf(place.text, part.data).filter((it) => /^stat(?:us|e)$/.test(it)));
-  // A condition may name a column that the table does not have yet.
-  if (names.length === 0) names.push(...(words.match(/(?<=\bif (?:the )?)stat(?:us|e)\b/) ?? []));
-  // Nobody routes among a provider's machines, so a key there is an idempotency key.
-  const isToProvider = targetsOf(line, place)[0]?.kind === "external";
-  const known = phrasesFavoring(isToProvider ? "key" : place.asked);
-  const phrases = findPhrases(words, { verb, data: "" }, names, [
-    ...(words.startsWith("[") ? [] : [...known, ...TIMING]),
-    ...answersAt(place, verb).filter(
-      ({ text }) => words.startsWith("[") || !text.startsWith("[runs"),
-    ),
-  ]);
-  const found = phrases.map(({ clause, technique, terms, isAmbiguous }) => ({
-    ...(clause.startsWith("[")
-      ? { label: technique ?? clause }
-      : { label: clause, detail: technique, terms, isAmbiguous }),
-    line: replaceUnread(typed, words, clause),
-  }));
-  if (words.search(NEGATION) >= 0) return found;
-  const rest = replaceUnread(typed, words, "");
-  const others = [...new Set([...dataAt(place), "outbox"])].filter(
-    (data) =>
-      verb === "write" &&
-      (` ${words} `.toLowerCase().includes(` ${data} `) ||
-        includesName(words, `with the ${data}`)) &&
-      (/outbox|transaction|txn|atomic|together/i.test(words) || words.startsWith(`and ${data}`)) &&
-      line.parts.every((it) => it.data !== data),
-  );
-  const joins = others.map((data) => ({
-    label: `+ write ${data}`,
-    detail: data === "outbox" ? "transactional outbox" : "same transaction",
-    line: `${rest} + write ${data}`,
-    terms: stemsOf(`${data} same transaction transactional txn`),
-  }));
-  // A command such as GEOSEARCH or EVICT only says which operation the step is.
-  const said =
-    (verb === "send" || verb === "relay") &&
-    /outbox|cdc|debezium|change (?:data|stream)|binlog|\bwal\b/i.test(words)
-      ? "relay"
-      : verbFor(wordsOf(words)[0] ?? "");
-  if (
-    said === undefined ||
-    isAccess(said) !== isAccess(verb) ||
-    (phrases[0]?.hasTerm && said !== "relay")
-  )
-    return [...joins, ...found];
-  const parts = line.parts.map((it) =>
-    it.verb === part.verb && it.data === part.data ? { ...it, verb: said } : it,
-  );
-  return [
-    ...joins,
-    {
-      label: `${said} ${part.data}`.trim(),
-      detail: said === "relay" ? "from the store, by outbox or CDC" : undefined,
-      line: printLine({ ...line, parts }),
-      terms:
-        said === "relay" ? stemsOf("transactional outbox CDC Debezium change data capture") : [],
-    },
-    ...found,
-  ];
-}
-
-/** The attributes without a phrase, such as the answers to a design problem's own questions. */
-function answersAt({ subject: { task } }: LinePlace, verb: string): Phrase[] {
-  return ["runs", "filledBy", "input", ...Object.keys(task.questions)].flatMap((name) =>
-    Object.entries(attributeOf(task, name)?.choices ?? {}).map(([value, technique]) => ({
-      text: `[${name}=${value}]`,
-      pairs: [[name, value] as const],
-      verbs: [verb],
-      technique,
-      terms: [name],
-    })),
-  );
-}
-
-/** The names for a slot that is empty (`_`) or has an unknown name. */
+/** The names for a slot that is empty or has an unknown name. */
 function namesFor(typed: string, place: LinePlace): Completion[] {
-  for (const { name, words, pairs, part } of readLine(typed, place).names.toReversed()) {
-    const { guard, key, param } = Object.fromEntries(pairs);
+  const line = readLine(typed, place);
+  if ("note" in line) return [];
+  for (const { name, guard, key, part } of namesIn(line, lineOf(place)).toReversed()) {
     const own = slotNames(part, place, guard === undefined);
-    const isKnown = own.some(({ label }) => findName([label], name));
-    if (isKnown || (name !== "_" && printLine(lineOf(place)).includes(words))) continue;
-    const lineWith = (other: string): string =>
-      replaceLast(typed, words, words.replace(/\S+(?=(?: is unchanged)?$)/, other));
+    if (own.some(({ label }) => findName([label], name))) continue;
+    const isEmpty = name === ANY_NAME;
     const found = own
-      .filter(({ label }) => name === "_" || continues(label, name))
-      .map((it) => ({ ...it, line: lineWith(it.label) }));
-    const kind =
-      (guard ?? key) && isAccess(part.verb) ? "column" : (key ?? param) ? "API parameter" : "name";
-    return name === "_" ? [...found, { label: `+ New ${kind}`, line: lineWith("<name>") }] : found;
+      .filter(({ label }) => isEmpty || continues(label, name))
+      .map((it) => ({ ...it, line: replaceLast(typed, name, it.label) }));
+    const isColumn = (guard ?? key) !== undefined && isAccess(part.verb);
+    const kind = isColumn ? "column" : key === undefined ? "name" : "API parameter";
+    const other = { label: `+ New ${kind}`, line: replaceLast(typed, name, "<name>") };
+    return isEmpty ? [...found, other] : found;
   }
   return [];
 }

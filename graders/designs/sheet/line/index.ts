@@ -1,9 +1,9 @@
 /* A step as one line of text: printing, completing and applying it. */
 
 export { takeClauses } from "../phrases/take-clauses.ts";
-export { type AppliedLine } from "./apply-line.ts";
+export { type AppliedLine, applyLine } from "./apply-line.ts";
 export { completeLine } from "./complete-line.ts";
-export { commentOnLine, translateLine } from "./translate-line.ts";
 export { lineOf, type LinePlace, PLACEHOLDER, printLine } from "./step-line.ts";
 export { addRegistry, cacheRow, queueSteps, accessesOf } from "./reroute.ts";
-export { lineNotesText } from "./line-notes.ts";
+export { ignoredText, lineNotesText } from "./line-notes.ts";
+export { stepMessage } from "../edit/step-message.ts";

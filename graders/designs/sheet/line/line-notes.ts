@@ -1,34 +1,52 @@
-import type { LineNote } from "./apply-line.ts";
-import { PLACEHOLDER } from "./step-line.ts";
+import { doubtText } from "../reader/doubt-text.ts";
+import type { Doubt } from "../reader/reading.ts";
 
-const NOTES: Readonly<Record<LineNote["rule"], (params: LineNote["params"]) => string>> = {
-  unread: ({ name }) =>
-    PLACEHOLDER.test(name)
-      ? `Fill in the ${PLACEHOLDER.exec(name)?.[1]} if you mean “${name}”. Tab goes to the next blank.`
-      : `kata cannot read “${name}” yet. Name a technique, say when the step runs (“every 10s”), or describe another step by its box or data.`,
-  "no-target": () => "Which box gets this step? Start with “Caller -> Target:”.",
-  "no-caller": ({ name }) => `Which box calls ${name}? Start with “Caller -> ${name}:”.`,
-  impossible: ({ name }) =>
+interface Params {
+  readonly name: string;
+  readonly owner?: string;
+  readonly about?: Doubt["about"];
+}
+
+const NOTES = {
+  doubt: ({ name, owner = "", about = "words" }: Params): string =>
+    doubtText({ about, words: name }, owner),
+  blank: ({ name }: Params): string => `Fill in ${name}.`,
+  "bad-attribute": ({ name }: Params): string => `kata does not know the attribute “${name}”.`,
+  "no-box": ({ name }: Params): string =>
+    `“${name}” is not a box of this design. Start with “Caller -> Target:”.`,
+  "which-box": ({ name }: Params): string => `Which box is “${name}”?`,
+  "no-target": ({ name }: Params): string =>
+    `Which box gets “${name}”? Start with “Caller -> Target:”.`,
+  "no-caller": ({ name }: Params): string =>
+    `Which box calls ${name}? Start with “Caller -> ${name}:”.`,
+  impossible: ({ name }: Params): string =>
     `kata reads “${name}”, which is not possible between these boxes, or at this position.`,
-  comment: ({ name }) => `“${name}” is saved as a comment, which kata does not grade.`,
-  default: ({ name }) => `Assumes ${name}, unless you type an amount.`,
-  "not-at-delivery": ({ name }) =>
-    `A delivery says when to ack. Type “${name}” on the consumer’s call or write.`,
-  "left-out": ({ name }) => `Leaves out “${name}”, which stays as a comment.`,
-  unchanged: () => "This changes nothing that kata grades.",
-  "new-step": ({ name }) => `Adds a step after “${name}”.`,
-  removed: ({ name }) => `Removes “${name}”.`,
-  joined: ({ name }) => `Moves the step “${name}” into this transaction.`,
-  "no-operation": () => "Say what the step does: read, write, delete, send, call or reply.",
-  "new-hop": ({ name, owner }) => `Adds the step ${owner} → ${name} before it.`,
-  "new-box": ({ name }) => `Adds the box ${name}.`,
-  "new-data": ({ name, owner }) => `Adds ${name} to ${owner}.`,
-  "new-column": ({ name, owner }) => `Adds the column ${name} to ${owner}.`,
-  "new-unique": ({ name, owner }) => `Makes ${name} a unique column of ${owner}.`,
-  "new-parameter": ({ name }) => `Adds the parameter ${name} to this request’s API.`,
+  unchanged: (): string => "This changes nothing that kata grades.",
+  "new-step": ({ name }: Params): string => `Adds the step “${name}” after it.`,
+  removed: ({ name }: Params): string => `Removes “${name}”.`,
+  joined: ({ name }: Params): string => `Moves the step “${name}” into this transaction.`,
+  "new-hop": ({ name, owner }: Params): string => `Adds the step ${owner} → ${name} before it.`,
+  "new-box": ({ name, owner }: Params): string => `Adds the box ${name}, of the kind ${owner}.`,
+  "new-data": ({ name, owner }: Params): string => `Adds ${name} to ${owner}.`,
+  "new-column": ({ name, owner }: Params): string => `Adds the column ${name} to ${owner}.`,
+  "new-unique": ({ name, owner }: Params): string => `Makes ${name} a unique column of ${owner}.`,
+  "new-parameter": ({ name }: Params): string =>
+    `Adds the parameter ${name} to this request’s API.`,
 };
+
+/** Why a line cannot be applied, or what it changes besides its step. */
+export interface LineNote {
+  readonly rule: keyof typeof NOTES;
+  readonly params: Params;
+}
 
 /** Why a line was refused, or what else it changes, in sentences. */
 export function lineNotesText(notes: readonly LineNote[]): string {
   return notes.map(({ rule, params }) => NOTES[rule](params)).join(" ");
+}
+
+/** Names the words of a line that change nothing. Empty if it has none. */
+export function ignoredText(ignored: readonly string[]): string {
+  if (ignored.length === 0) return "";
+  return `Not graded, and kept as a comment: ${ignored.map((it) => `“${it}”`).join(", ")}.`;
 }

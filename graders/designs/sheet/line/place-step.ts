@@ -1,8 +1,7 @@
 import type { Box } from "../../design/design.ts";
 import { findName } from "../../text/names.ts";
 import { isAccess } from "../reader/verb-table.ts";
-import { rowsIn } from "../edit/board-contents.ts";
-import { isBroker, isClient, isLogic, isStore } from "../edit/box-roles.ts";
+import { isBroker, isLogic, isStore } from "../edit/box-roles.ts";
 import { addStep, changeStep } from "../edit/edit-steps.ts";
 import { diagramNow, findBox, readBoard, readSheet, type Step } from "../edit/read-board.ts";
 import { callsBefore } from "../trace/calls.ts";
@@ -27,40 +26,15 @@ export function boxNamed(text: string, typed: string | undefined): Box | undefin
   return typed === undefined ? undefined : findBox(board, findName(names, typed));
 }
 
-/** The boxes that a line may be addressed to. */
-export function targetsOf({ to, parts: [first] }: TypedLine, place: LinePlace): Box[] {
-  const { text, at, dialect } = place;
-  const board = readBoard(text);
-  const { verb = "", data = "" } = first ?? {};
-  const isNewReply = verb === "reply" && typeof at === "number";
-  const named = boxNamed(text, to ?? (isNewReply ? place.diagram.steps[0]?.from : undefined));
-  if (named !== undefined) return [named];
-  const holders = board.boxes.filter(
-    ({ name }) => isAccess(verb) && rowsIn(board, name, dialect).includes(data),
-  );
-  const fitting = holders.length > 0 ? holders : board.boxes.filter((box) => takes(box, verb));
-  const old = typeof at === "number" ? undefined : findBox(board, at.to);
-  const isSameOperation =
-    holders.length === 0 &&
-    (verb === "hold" || verb === "call" || lineOf(place).parts[0]?.verb === verb);
-  return old && (fitting.includes(old) || isSameOperation) ? [old] : fitting;
-}
-
-function takes(box: Box, verb: string): boolean {
-  if (isAccess(verb)) return isStore(box);
-  if (["send", "relay", "ack"].includes(verb)) return isBroker(box);
-  if (verb === "push" || verb === "reply") return isClient(box);
-  return isLogic(box) || (verb === "call" && box.kind === "external");
-}
-
 /** Adds a line's step with the hops that lead to it, or changes the step's ends. Undefined if the caller is unknown. */
-export function placeStep(line: TypedLine, place: LinePlace, to: Box): Placed | undefined {
+export function placeStep(line: TypedLine, place: LinePlace): Placed | undefined {
+  const to = boxNamed(place.text, line.to.name) ?? line.to;
   const { text, diagram, dialect, at } = place;
   const count = typeof at === "number" ? at : diagram.steps.indexOf(at);
   const trace = { board: readBoard(text), diagram, count };
   const { verb = "", data: row = "" } = line.parts[0] ?? {};
   const isNewRelay = verb === "relay" && lineOf(place).parts[0]?.verb !== verb;
-  let from = boxNamed(text, line.from) ?? (isNewRelay ? writeToRelay(trace)?.to : undefined);
+  let from = boxNamed(text, line.from?.name) ?? (isNewRelay ? writeToRelay(trace)?.to : undefined);
   if (typeof at !== "number") return moveEnds(place, at, from, to);
   if (verb === "reply") {
     const server =

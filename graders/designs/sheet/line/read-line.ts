@@ -1,199 +1,174 @@
-import { normalizeCell, SPELLED_NUMBER } from "../../quantity/normalize-cell.ts";
-import { findName } from "../../text/names.ts";
-import { attributeProblem } from "../drawing/attribute-problem.ts";
-import { readPairs } from "../reader/brackets.ts";
+import { findName, includesName } from "../../text/names.ts";
+import { isLogic } from "../edit/box-roles.ts";
+import type { OfferedReading } from "../reader/change-reading.ts";
+import { offerReadings } from "../reader/offer-readings.ts";
+import { readLabel } from "../reader/read-label.ts";
+import type { Doubt, Reading, Surroundings } from "../reader/reading.ts";
+import { tidyText } from "../reader/tokenize.ts";
 import { isAccess } from "../reader/verb-table.ts";
-import { findBox, readBoard } from "../edit/read-board.ts";
-import { type Phrase, PHRASES } from "../phrases/phrase-table.ts";
-import { leadingPhrase } from "../phrases/read-phrase.ts";
-import { dataAt, readOperation } from "./read-operation.ts";
-import { lineOf, type LinePart, type LinePlace, type StepLine } from "./step-line.ts";
-import { TIMING } from "../phrases/timing-phrases.ts";
+import { addClauses } from "./add-clauses.ts";
+import { ARROW, arrowOf, type Ends, findEnds, type OpenEnds, surroundingsAt } from "./find-ends.ts";
+import {
+  dataAt,
+  lineOf,
+  type LinePlace,
+  partsOf,
+  printLine,
+  type StepLine,
+  withoutReplyDoubts,
+} from "./step-line.ts";
 
 /** What a user has typed for a step. */
-export interface TypedLine extends StepLine {
-  from: string | undefined;
-  to: string | undefined;
-  /** The text after `[]`. */
+export interface TypedLine extends StepLine, Pick<Ends, "from" | "to" | "label"> {
+  /** The text after `[]` or `//`. Undefined if the line has neither, and so keeps the step's comment. */
   readonly comment: string | undefined;
-  /** The words that belong to no phrase. */
-  readonly unread: { readonly words: string; readonly part: LinePart }[];
-  /** The columns and fields that the phrases name, each with its phrase as typed. */
-  readonly names: {
-    readonly name: string;
-    readonly words: string;
-    readonly pairs: Phrase["pairs"];
-    readonly part: LinePart;
-  }[];
+  readonly ignored: readonly string[];
+  readonly doubts: readonly Doubt[];
+  /** The possible readings of the first doubt. Listing them takes a search, so it is done on demand. */
+  readonly offers: () => Offer[];
 }
 
-/** `Caller -> Target:`, with any of Mermaid's arrows. */
-export const ARROW: RegExp = /^([^:[<]*?) ?(--?>>?|--?\)|→) ?([^:]*?) ?(?:: ?|$)/;
-/** An amount in words: "half an hour", but not "a second writer". */
-const SPELLED_AMOUNT = new RegExp(
-  String.raw`\b(?:half an?|an?(?! second (?!(?:and|with|so|then|to|before|after)\b)\w)|${SPELLED_NUMBER}) (?:second|minute|hour|day|time|attempt|retrie)s?\b(?: and a half)?`,
-  "g",
-);
-const EXCLUSION = /(?:\b(?:skip|except|unless|no[nt]?|never)|n't)\b/gi;
-/** A duration's part that a smaller unit follows: "1 min 30 s". */
-const DURATION_PART =
-  /(?<=\d) ?(d|days?|h|hrs?|hours?|m|mins?|minutes?) (?:and (?!\d+ ?\w+ (?:timeout|ttl|backoff)))?(\d+) ?(?=(?:h|hr|hour|m|min|minute|s|sec|second)s?\b)/gi;
-const LINE_PHRASES = [...PHRASES, ...TIMING];
+/** A line to pick instead of one that has several readings. */
+export interface Offer {
+  readonly label: string;
+  readonly detail?: string | undefined;
+  readonly line: string;
+}
+
+/** Joins the lines of several steps. Each later line starts with an arrow. */
+export const STEP_JOINT = "; ";
 
 export function tidyLine(typed: string): string {
-  return typed
-    .replaceAll("`", "")
-    .replaceAll("’", "'")
-    .replace(/\s+/g, " ")
-    .trim()
-    .replace(/\.$/, "")
+  return tidyText(typed)
+    .replace(/[.;]$/, "")
     .replace(/^loop (every \S+) (.+?)(?: end)?$/, "$2, $1");
 }
 
-/** Rewrites the expressions that mean more than their single words, and puts amounts in digits. */
-export function withoutIdioms(typed: string): string {
-  return typed
-    .replace(
-      /\b(?:send|pass|include|attach|forward|reuse) ([\w ]+?id)\b[^,;]* so (?![^,;]*(?:not|n't) dedup)[^,;]*(?:dedup|duplicate|idempot|twice|double)[^,;]*/i,
-      "dedupe on $1",
-    )
-    .replace(
-      /(?<=([^,;]*))\b(?:but )?(?:skip|except|unless|(?:only )?if [\w ]*not?)\b[\w ]* (?:celebrit\w+|(?:biggest|big|popular|famous) accounts?)/i,
-      // Two negations cancel out, as in "unless the author is not a celebrity".
-      (words, before: string) =>
-        (before + words).match(EXCLUSION)?.length === 1 ? "except for the biggest accounts" : words,
-    )
-    .replace(/\bonce (?:an?|per) (?=second|minute|hour|day)/, "every ")
-    .replace(SPELLED_AMOUNT, (amount) => normalizeCell(amount))
-    .replace(DURATION_PART, "$1$2")
-    .replace(/(?<=retry (?:up to |at most )?)twice/, "2 times")
-    .replace(/(?<=\d),(?=\d{3}(?!\d))/g, "")
-    .replace(/\b(?:commit )?together or not at all/i, "in the same transaction")
-    .replace(/\bon conflict ?\((\w+)\) do nothing/i, ", only if absent, dedupe on $1")
-    .replace(
-      /\b(?:atomically|together) with (?=the (?!lua|script))/i,
-      "in the same transaction as ",
-    );
+/** Finds a line's boxes, and has the reader read the label between them. */
+export function readLine(written: string, place: LinePlace): TypedLine | OpenEnds {
+  const typed = tidyLine(written);
+  const old = printLine(lineOf(place));
+  const whole = readWhole(typed, place);
+  const isAppended = old !== "" && [" ", ","].some((it) => typed.startsWith(old + it));
+  if (!isAppended || (isAllRead(whole) && printLine(whole) !== old)) return whole;
+  // The editor starts with the step's line. What is typed after that line replaces the clauses that it contradicts.
+  const added = readClauses(typed.slice(old.length).replace(/^[ ,]+/, ""), place);
+  if (added === undefined || "note" in whole) return added ?? whole;
+  const isWholeBetter =
+    whole.doubts.length < added.doubts.length || added.doubts[0]?.about === "transaction";
+  return isWholeBetter ? whole : added;
 }
 
-/** A line without the clauses that give a reason or a rejected option. */
-export function withoutReasons(typed: string): string {
-  return withoutIdioms(typed)
-    .replace(/(?<=same .*) on (?:every|each) (?:attempt|retry)| after \d+ (?:failures|errors)/, "")
-    .replace(
-      /,? \(?(?:so|because|since|otherwise|in case|which(?! server| machine)|(?:and )?retry on(?= conflict)|that way|instead of|rather than|to (?:avoid|prevent|keep|stop|protect|absorb|make|reduce|spread)) [^,;+]*/gi,
-      "",
-    )
-    .replace(/, (?:say|about|like) (?=\d)/, " ")
-    .replace(/\b(upsert(?: \w+)??) (?:keyed )?(?:on|by) (?!conflict)/i, "$1, dedupe on ");
+/** Reads words as clauses of the edited step. */
+function readClauses(label: string, place: LinePlace): TypedLine | undefined {
+  const ends = findEnds("", place);
+  return "note" in ends ? undefined : readAt({ ...ends, label }, place);
 }
 
-/** Reads a line. Without an operation, or with `keepsOld`, its phrases are added to what the step already says. */
-export function readLine(typed: string, place: LinePlace, keepsOld = false): TypedLine {
-  const [head = "", from, arrow = "", to] = ARROW.exec(tidyLine(typed)) ?? [];
-  const [label = "", comment] = tidyLine(typed)
-    .slice(head.length)
-    .split(/\[\](.*)/);
-  const line: TypedLine = {
-    from: from || undefined,
-    to: to || undefined,
-    comment: comment?.trim(),
-    parts: [],
-    timing: new Map(),
-    unread: [],
-    names: [],
+function isAllRead(line: TypedLine | OpenEnds): line is TypedLine {
+  return "doubts" in line && line.doubts.length + line.ignored.length === 0;
+}
+
+function readWhole(typed: string, place: LinePlace): TypedLine | OpenEnds {
+  const ends = findEnds(typed, place);
+  if ("note" in ends) return ends;
+  if (ARROW.test(typed) || ends.from !== undefined) return readAt(ends, place);
+  // Without a caller, data in a server's memory is that server's own step.
+  const isInMemory = isLogic(ends.to) && isAccess(ends.verb);
+  const isOwnStep = isInMemory && (typeof place.at === "number" || place.at.to !== ends.to.name);
+  const line = readAt(isOwnStep ? { ...ends, from: ends.to } : ends, place);
+  // In "ack after commit" at a delivery, the verb alone is no reason to ask about another box.
+  const movesStep = typeof place.at !== "number" && place.at.to !== ends.to.name;
+  const isOnlyVerb = ends.boxWords.length === 0 && !isAccess(ends.verb);
+  const mayBeClause = movesStep && isOnlyVerb && line.doubts.length > 0;
+  return (mayBeClause && readClauses(typed, place)) || line;
+}
+
+function readAt(ends: Ends, place: LinePlace): TypedLine {
+  const { from, to, isReply } = ends;
+  const old = lineOf(place);
+  const edited = old.parts[place.part ?? 0];
+  const operation = `${edited?.verb} ${edited?.data}`.trim();
+  const isClause = ends.isClause && edited !== undefined && edited.verb !== "";
+  const label = isClause
+    ? `${operation}${/^[+[]|^\/\//.test(ends.label) ? " " : ", "}${ends.label}`
+    : ends.label;
+  const arrow = arrowOf(ends, place);
+  const around = surroundingsFor(label, ends, place);
+  const read = (words: string): Reading =>
+    withoutReplyDoubts(readLabel(words, around), isReply, to.kind);
+  const reading = read(label);
+  const ignoredIn = ({ ignored }: Reading): string[] =>
+    ignored
+      .map((words) => withoutPlainVerb(words, label))
+      .filter((words) => words !== "" && !ends.boxWords.includes(words));
+  const lineFor = (exact: Reading): StepLine => {
+    const parts = partsOf(exact, arrow, isReply).map((part) => ({
+      ...part,
+      data: (isAccess(part.verb) && findName(dataAt(place), part.data)) || part.data,
+    }));
+    const timing = new Map(exact.timing);
+    if (ends.arrow.endsWith(")")) timing.set("async", "yes");
+    const line = { parts, timing };
+    // A doubt or an ignored word may stand for one of the step's clauses, so such a line removes none.
+    const hasUnread = reading.doubts.length + ignoredIn(reading).length > 0;
+    const isMore =
+      isClause || (parts.length === 1 && (hasUnread || isAddition(line, label, place)));
+    const isSameOperation = parts[0]?.verb === edited?.verb && parts[0]?.data === edited?.data;
+    return isMore && isSameOperation ? addClauses(lineOf(place), line, place.part) : line;
   };
-  // On a call to another server, "get followers" is a label and not a read.
-  const callsServer =
-    from && from !== to && findBox(readBoard(place.text), to)?.capacity.role === "logic";
-  let part: LinePart | undefined;
-  for (const piece of label.split("+").map((it) => it.trim().replace(/(?<=\S)\[/, " ["))) {
-    const isFurtherData =
-      isAccess(part?.verb) && findName([...dataAt(place), "outbox"], piece.split(/[ ,]/)[0] ?? "");
-    const operation = readOperation(isFurtherData ? `${part?.verb} ${piece}` : piece, place);
-    const isOperation = operation !== undefined && !(callsServer && isAccess(operation.part.verb));
-    if (isOperation) {
-      line.parts.push((part = operation.part));
-      line.to = operation.box ?? line.to;
-      if (keepsOld) inherit(part, line, lineOf(place));
-    } else if (part === undefined) {
-      Object.assign(line, lineOf(place));
-      part = line.parts[place.part ?? 0] ?? {
-        verb: arrow === "-->>" ? "reply" : "",
-        data: "",
-        attributes: new Map(),
-      };
-      if (line.parts.length === 0) line.parts.push(part);
-    }
-    readDetails(isOperation ? operation.rest : piece, part, line, place);
-  }
-  if (arrow.endsWith(")")) line.timing.set("async", "yes");
-  return line;
+  // At a step that has an operation, `[]` only starts a comment.
+  const isOffered = ({ answer }: OfferedReading): boolean => answer !== "" || !edited?.verb;
+  const offers = (): Offer[] =>
+    offerReadings(label, reading, around)
+      .filter(isOffered)
+      .map(({ answer, meaning, labels }) => {
+        const lines = labels.map((it, at) => {
+          const exact = read(it);
+          const isFinal = at === 0 && exact.doubts.length === 0 && answer !== "";
+          const comment = exact.comment
+            .replace(isClause ? operation : "", "")
+            .replace(/^[ ,]+/, "");
+          const words = isFinal ? `${printLine(lineFor(exact))}${comment && ` // ${comment}`}` : it;
+          const isOwnArrow = at === 0 && typeof place.at !== "number" && place.at.to === to.name;
+          return isOwnArrow && !from ? words : `${from?.name ?? ""} -> ${to.name}: ${words}`.trim();
+        });
+        return { label: answer || "a plain call", detail: meaning, line: lines.join(STEP_JOINT) };
+      });
+  return {
+    ...lineFor(reading),
+    from,
+    to,
+    label: ends.label,
+    comment: reading.comment || (label.includes("[]") ? "" : undefined),
+    ignored: ignoredIn(reading),
+    doubts: reading.doubts,
+    offers,
+  };
 }
 
-/** Gives a retyped operation the attributes and timing that it had. */
-function inherit({ verb, data, attributes }: LinePart, line: StepLine, old: StepLine): void {
-  const same = old.parts.find((it) => it.verb === verb && it.data === data);
-  if (same === undefined) return;
-  for (const [name, value] of same.attributes) attributes.set(name, attributes.get(name) ?? value);
-  for (const [name, value] of old.timing) line.timing.set(name, line.timing.get(name) ?? value);
+/** Whether a label with a verb only says more about the edited step, as `SETNX` without a key does. */
+function isAddition(line: StepLine, label: string, { keepsClauses }: LinePlace): boolean {
+  const { verb, data = "" } = line.parts[0] ?? {};
+  if (isAccess(verb) && !includesName(label, data)) return true;
+  const [word] = label.split(/[ ,[]/);
+  return keepsClauses === true && word !== verb && word !== printLine(line).split(" ")[0];
 }
 
-/** Reads phrases and brackets. After an unknown word, which may be a negation, nothing is read until the next comma. */
-function readDetails(text: string, part: LinePart, line: TypedLine, place: LinePlace): void {
-  for (let rest = text; (rest = rest.replace(/^[ ,;]+/, "")) !== "";) {
-    const [brackets, inside = ""] = /^\[([^\]]*)\]/.exec(rest) ?? [];
-    const pairs = readPairs(inside);
-    const phrase = wholePhraseIn(` ${rest}`);
-    const words =
-      brackets ??
-      (phrase ? rest.slice(0, phrase.length - 1) : (/^.[^,;[]*/.exec(rest)?.[0] ?? rest));
-    rest = rest.slice(words.length);
-    // What the step already states, such as an answer from an older edition, must not block an edit.
-    const added = pairs.filter(([name, value]) =>
-      lineOf(place).parts.every((it) => it.attributes.get(name) !== value),
-    );
-    if (brackets && !added.some((pair) => attributeProblem(place.subject.task, ...pair)))
-      for (const [name, value] of pairs) part.attributes.set(name, value);
-    else if (phrase === undefined) line.unread.push({ words: words.trim(), part });
-    else
-      state(TIMING.some((it) => it.text === phrase.text) ? line.timing : part.attributes, phrase);
-    // An upsert would overwrite the duplicate that its new constraint is meant to refuse.
-    if (phrase && isUpsert(part, true) && lineOf(place).parts.some((it) => isUpsert(it, false)))
-      part.attributes.set("mode", "insert");
-    if (phrase?.text.includes("{column}"))
-      line.names.push({ name: phrase.filler, words, pairs: phrase.pairs, part });
-  }
+function surroundingsFor(label: string, ends: Ends, place: LinePlace): Surroundings {
+  const around = surroundingsAt(arrowOf(ends, place), ends.isReply, place);
+  const boxNames = [...around.boxNames, ...ends.boxWords];
+  // The editor writes `call` for a plain call, also at a CDN and inside a server.
+  const isPlain = /^call\b/.test(label) && (around.kind === "self" || ends.to.kind === "cdn");
+  if (isPlain) return { ...around, boxNames, kind: "server", operations: [] };
+  const edited = lineOf(place).parts[place.part ?? 0];
+  const isOwnTarget = typeof place.at !== "number" && place.at.to === ends.to.name;
+  if (!isOwnTarget || !isAccess(edited?.verb)) return { ...around, boxNames };
+  const data = around.data.map((it) => ({ ...it, isInTarget: it.name === edited?.data }));
+  return { ...around, boxNames, data };
 }
 
-function isUpsert({ attributes }: LinePart, isUnique: boolean): boolean {
-  return (
-    attributes.get("mode") === "overwrite" && (attributes.get("guard") === "unique") === isUnique
-  );
-}
-
-/** The phrase that starts a text, unless the next word begins a longer form: "with a unique constraint on". */
-function wholePhraseIn(text: string): ReturnType<typeof leadingPhrase> {
-  const phrase = leadingPhrase(text, LINE_PHRASES);
-  const rest = text.slice(phrase?.length);
-  const longer = `${phrase?.text}${/^ \w+/.exec(rest)?.[0]} `;
-  const goesOn =
-    PHRASES.some((it) => it.text.startsWith(longer)) && !leadingPhrase(rest, LINE_PHRASES);
-  return goesOn ? undefined : phrase;
-}
-
-/** Adds a phrase's attributes, and removes those that it contradicts. `column` belongs to a client's key, or else to the guard. */
-function state(attributes: Map<string, string>, { pairs }: Phrase): void {
-  const added = new Map(pairs);
-  const [guard, key] = [added.get("guard"), added.get("key")];
-  const hasClientKey = attributes.get("key") === "caller";
-  const comparesRow = guard === "state" || guard === "version";
-  if (comparesRow && attributes.get("guard") === "unique") attributes.delete("mode");
-  if (guard !== undefined) (hasClientKey ? added : attributes).delete("column");
-  if (key !== undefined && hasClientKey !== (key === "caller")) attributes.delete("column");
-  // A response's TTL is the time for which the browser caches it.
-  const browser = added.get("browser");
-  if (browser !== undefined && attributes.has("ttl")) added.set("ttl", browser).delete("browser");
-  if (added.has("ttl")) attributes.delete("browser");
-  for (const [name, value] of added) attributes.set(name, value);
+/** The editor's own `reply` and `call` say what the arrow says, and are not shown as ignored. */
+function withoutPlainVerb(words: string, label: string): string {
+  return label.startsWith(words) ? words.replace(/^(?:reply(?: with)?|call)\b[ ,]*/, "") : words;
 }

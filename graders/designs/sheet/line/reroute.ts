@@ -6,6 +6,7 @@ import { addRows } from "../edit/edit-rows.ts";
 import { addStepBeside, changeStep } from "../edit/edit-steps.ts";
 import { type Diagram, diagramNow, findBox, readBoard, type Step } from "../edit/read-board.ts";
 import type { Row } from "../edit/sketch.ts";
+import { stepMessage } from "../edit/step-message.ts";
 import { cacheReads } from "../trace/cache-reads.ts";
 import { callsIn } from "../trace/calls.ts";
 import { setTiming } from "./timing.ts";
@@ -74,7 +75,8 @@ export function queueSteps(
     // Only the server that holds a client's connection can push to that client.
     if (!isOwn || findBox(readBoard(text), step.to)?.kind === "client") continue;
     const renamed = (box: string): string => (box === first.from ? worker : box);
-    const isToPeer = step.to === step.from && !/^(?:read|write|delete|work) /.test(step.text);
+    const words = stepMessage(step).parts[0]?.words ?? "";
+    const isToPeer = step.to === step.from && !/^(?:read|write|delete|work) /.test(words);
     result = changeStep(result, diagram, step, {
       from: renamed(step.from),
       to: isToPeer ? step.to : renamed(step.to),
@@ -105,8 +107,10 @@ export function addRegistry(text: string, servers: string): string {
     for (const step of diagram.steps.toReversed()) {
       const add = (from: string, words: string, side: "before" | "after"): string =>
         addStepBeside(result, diagram, step, { from, to, arrow: "solid", text: words }, side);
-      if (step.text.includes("route=registry")) result = add(step.from, "read sessions", "before");
-      else if (step.to === servers && step.text.startsWith("hold"))
+      const [part] = step.reading.parts;
+      if (part?.attributes.get("route") === "registry")
+        result = add(step.from, "read sessions", "before");
+      else if (step.to === servers && part?.verb === "hold")
         result = add(servers, "write sessions", "after");
     }
   return result;

@@ -1,14 +1,24 @@
 import type { DesignTask } from "../../task/design-parts.ts";
 import type { Edition } from "../../task/editions/edition.ts";
 import type { System } from "../../task/system.ts";
-import { takeClauses } from "../phrases/take-clauses.ts";
-import { parseMessage } from "../drawing/step-label.ts";
-import { typedSteps } from "../drawing/typed-steps.ts";
+import { blockAttributes } from "../drawing/block-attributes.ts";
+import { rowsIn } from "../edit/board-contents.ts";
 import { isBroker, isClient } from "../edit/box-roles.ts";
 import type { Dialect } from "../edit/dialect.ts";
-import { type Diagram, findBox, readBoard, type Step } from "../edit/read-board.ts";
-import { WRITE_VERBS } from "../phrases/phrase-table.ts";
-import { TIMING } from "../phrases/timing-phrases.ts";
+import {
+  type Board,
+  type Diagram,
+  findBox,
+  readBoard,
+  readSheet,
+  type Step,
+} from "../edit/read-board.ts";
+import { readStepLabels } from "../edit/read-step-labels.ts";
+import type { Arrow } from "../reader/arrow.ts";
+import type { Pairs } from "../reader/brackets.ts";
+import { printStep } from "../reader/print-step.ts";
+import type { Reading } from "../reader/reading.ts";
+import { branchOf } from "../trace/edit-frames.ts";
 import { timingOf } from "./timing.ts";
 
 /** Where a line is typed. */
@@ -27,9 +37,11 @@ export interface LinePlace {
   readonly part?: number | undefined;
   /** The attribute that Review asks about at this step. */
   readonly asked?: string | undefined;
+  /** Whether the user types without the step's line before them. Then only kata's own verb replaces that line's clauses. */
+  readonly keepsClauses?: boolean;
 }
 
-/** One operation of a step. Free text has no verb, and is all in `data`. */
+/** One operation of a step. A label that kata cannot read has no verb, and is all in `data`. */
 export interface LinePart {
   readonly verb: string;
   readonly data: string;
@@ -41,52 +53,87 @@ export interface StepLine {
   readonly timing: Map<string, string>;
 }
 
-/** A slot that the user has yet to fill. */
-export const PLACEHOLDER: RegExp = /<(column|name|duration|number|percent)>/;
+/** A slot that the user has yet to fill. In a Redis key, `user:<name>` is no slot. */
+export const PLACEHOLDER: RegExp = /(?<!:)<(column|name|duration|number|percent)>/;
 /** The operations for which no caller waits, so that a line need not say so. */
 const NEVER_AWAITED: readonly string[] = ["deliver", "relay", "push"];
 
+const readers = new WeakMap<Board, { task: DesignTask; read: (step: Step) => Reading }>();
+
+/** A step's reading. Unlike `Step.reading`, it knows the problem's data, work and providers. */
+export function readingAt({ text, subject: { task } }: LinePlace, step: Step): Reading {
+  const { board, worksheet } = readSheet(text);
+  let reader = readers.get(board);
+  if (reader?.task !== task) {
+    const steps = board.diagrams.flatMap((it) => it.steps);
+    reader = { task, read: readStepLabels(steps, board.boxes, worksheet, task) };
+    readers.set(board, reader);
+  }
+  return withoutReplyDoubts(reader.read(step), step.isReply, findBox(board, step.to)?.kind);
+}
+
+/** Only a response to a client is graded, so any other response may have any words. */
+export function withoutReplyDoubts(
+  reading: Reading,
+  isReply: boolean,
+  targetKind: string | undefined,
+): Reading {
+  if (!isReply || targetKind === "client") return reading;
+  const ignored = [...reading.ignored, ...reading.doubts.map(({ words }) => words)];
+  return { ...reading, ignored: ignored.filter(Boolean), doubts: [] };
+}
+
 /** What the step at a place says. Empty for a new step. */
-export function lineOf({ text, subject, dialect, diagram, at: step }: LinePlace): StepLine {
+export function lineOf(place: LinePlace): StepLine {
+  const { text, dialect, diagram, at: step } = place;
   if (typeof step === "number") return { parts: [], timing: new Map() };
   const [from, to] = [step.from, step.to].map((name) => findBox(readBoard(text), name));
-  const written = parseMessage(step.text).parts.map(({ words, pairs = [] }) => ({ words, pairs }));
-  const typed =
-    from &&
-    to &&
-    dialect.parse(step.text) &&
-    typedSteps({ from, to }, { parts: written, comment: "" }, subject.task);
-  const plainVerb = from && isBroker(from) ? "deliver" : to && isClient(to) ? "push" : "call";
-  const parts =
-    typed?.map(({ operation, name, isBareCall, attributes }) => ({
-      verb: step.isReply ? "reply" : (operation ?? plainVerb),
-      data: isBareCall ? "" : name,
-      attributes: new Map(Object.entries(attributes)),
-    })) ??
-    written.map(({ words, pairs }) => ({ verb: "", data: words, attributes: new Map(pairs) }));
+  const reading = readingAt(place, step);
   const timing = timingOf(diagram, step, dialect);
+  if (!from || !to || !dialect.isTyped || reading.doubts.length > 0)
+    return { parts: [{ verb: "", data: step.text, attributes: new Map() }], timing };
+  const parts = partsOf(reading, { from, to }, step.isReply);
+  for (const { attributes } of parts)
+    for (const [name, value] of attributesFromBlock(place, step))
+      attributes.set(name, attributes.get(name) ?? value);
   if (NEVER_AWAITED.includes(parts[0]?.verb ?? "")) timing.delete("async");
-  return { parts, timing };
+  return { parts, timing: new Map([...timing, ...reading.timing]) };
 }
 
-/** A line in phrases. Only the attributes without a phrase are in brackets. */
+/** A reading's parts. A plain call gets the verb that its arrow implies, so that a line is never empty. */
+export function partsOf({ parts }: Reading, { from, to }: Arrow, isReply: boolean): LinePart[] {
+  const plainVerb = isBroker(from) ? "deliver" : isClient(to) ? "push" : "call";
+  return parts.map(({ verb, data, attributes }) => ({
+    verb: isReply ? "reply" : verb || plainVerb,
+    data,
+    attributes: new Map(attributes),
+  }));
+}
+
+/** What a block such as `opt after 10s` says about a step. A step that follows from a delayed step does not wait again. */
+export function attributesFromBlock({ diagram, dialect }: LinePlace, step: Step): Pairs {
+  const frame = branchOf(step, dialect);
+  if (frame === undefined) return [];
+  const hasWaited = diagram.steps.some(
+    ({ line, from, to, isReply }) =>
+      line > frame.line && line < step.line && to === step.from && from !== to && !isReply,
+  );
+  return blockAttributes(frame).filter(([name]) => name !== "after" || !hasWaited);
+}
+
+/** A step's line in the editor. A label that kata cannot read stays as written. */
 export function printLine({ parts, timing }: StepLine): string {
-  return [parts.map(printPart).join(" + "), ...takeClauses(new Map(timing), TIMING)]
-    .filter(Boolean)
-    .join(", ");
+  const [first] = parts;
+  if (first === undefined) return "";
+  if (first.verb !== "") return printStep({ parts, timing });
+  const when = printStep({ parts, timing })
+    .slice(first.data.length)
+    .replace(/ ?\[\]$/, "");
+  return first.data + when;
 }
 
-function printPart({ verb, data, attributes }: LinePart): string {
-  const left = new Map(attributes);
-  const [modeVerb] = [...WRITE_VERBS].find(([, mode]) => mode === left.get("mode")) ?? [];
-  const hasModeVerb = verb === "write" && modeVerb !== undefined;
-  // "only if absent" states the mode too.
-  if (
-    hasModeVerb &&
-    (modeVerb !== "insert" || left.get("guard") !== "unique" || left.has("column"))
-  )
-    left.delete("mode");
-  const clauses = takeClauses(left).join(", ");
-  const brackets = left.size > 0 && `[${[...left].map((pair) => pair.join("=")).join(", ")}]`;
-  return [hasModeVerb ? modeVerb : verb, data, clauses, brackets].filter(Boolean).join(" ");
+/** The names of all data on the board. */
+export function dataAt({ text, dialect }: LinePlace): string[] {
+  const board = readBoard(text);
+  return [...new Set(board.boxes.flatMap(({ name }) => rowsIn(board, name, dialect)))];
 }

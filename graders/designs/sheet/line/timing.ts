@@ -1,4 +1,5 @@
 import { durationSeconds } from "../../quantity/units.ts";
+import { blockAttributes } from "../drawing/block-attributes.ts";
 import type { Dialect } from "../edit/dialect.ts";
 import { changeStep } from "../edit/edit-steps.ts";
 import type { Diagram, Step } from "../edit/read-board.ts";
@@ -10,7 +11,8 @@ import { isBesidePrevious, repeatOf, setRepeat, toggleParallel } from "../trace/
 export function timingOf(diagram: Diagram, step: Step, dialect: Dialect): Map<string, string> {
   const seconds =
     step === diagram.steps[0] ? repeatOf(diagram, dialect) : ownSeconds(diagram, step, dialect);
-  const branch = branchOf(step, dialect)?.label;
+  const frame = branchOf(step, dialect);
+  const branch = frame && blockAttributes(frame).length === 0 ? frame.label : undefined;
   const timing = new Map<string, string>();
   if (step.arrow === "open") timing.set("async", "yes");
   if (step.frames.some(dialect.isMiss)) timing.set("miss", "yes");

@@ -3,7 +3,7 @@ import { memoized } from "../../text/memoized.ts";
 import { includesName, stemOf } from "../../text/names.ts";
 import { wordsOf } from "../../text/words.ts";
 import { type Phrase, PHRASES, SLOT } from "./phrase-table.ts";
-import { fitsSlot } from "./read-phrase.ts";
+import { fitsSlot } from "./fits-slot.ts";
 
 /** A phrase that a typed text may mean. */
 export interface FoundPhrase {
@@ -12,12 +12,8 @@ export interface FoundPhrase {
   /** The label without the operation. */
   readonly clause: string;
   readonly technique: string | undefined;
-  /** Whether the text has a whole term of the phrase, and not only the start of a term. */
-  readonly hasTerm: boolean;
-  /** The stems of the typed words that are in those terms. */
+  /** The stems of the typed words that are whole terms of the phrase. Empty if the text only starts a term. */
   readonly terms: readonly string[];
-  /** Whether another value of the same attribute fits the text as well. */
-  readonly isAmbiguous: boolean;
 }
 
 interface Match {
@@ -130,15 +126,7 @@ export function findPhrases(
       const technique =
         group.flatMap(({ phrase }) => phrase.technique ?? []).join(", ") || undefined;
       const terms = stems.filter((_, at) => group.some(({ covered }) => covered.includes(at)));
-      const isAmbiguous = group.some((it) => distinct.some((other) => rivals(other, it)));
-      return {
-        label: `${`${verb} ${data}`.trim()} ${clause}`,
-        clause,
-        technique,
-        hasTerm: terms.length > 0,
-        terms,
-        isAmbiguous,
-      };
+      return { label: `${`${verb} ${data}`.trim()} ${clause}`, clause, technique, terms };
     },
   );
 }
@@ -155,14 +143,6 @@ function outdoes(a: Match, b: Match): boolean {
     !a.clause.includes("<") &&
     b.clause.includes("<")
   );
-}
-
-function rivals(a: Match, b: Match): boolean {
-  const [first, second] = [a.phrase.pairs[0], b.phrase.pairs[0]];
-  if (a === b || a.score !== b.score || first?.[0] !== second?.[0]) return false;
-  if (a.phrase === b.phrase) return a.phrase.text.includes("{column}");
-  // Of two phrases that both take the named column, the first is the general one.
-  return first?.[1] !== second?.[1] && Number.isInteger(a.score);
 }
 
 /** Where a text has a term's words, in order and with at most one word between two of them. Empty if it negates them. */

@@ -1,5 +1,5 @@
 import { type Phrase, PHRASES, SLOT } from "./phrase-table.ts";
-import { fitsSlot } from "./read-phrase.ts";
+import { fitsSlot } from "./fits-slot.ts";
 
 /** A phrase that states two attributes is preferred to two phrases. */
 const SPECIFIC_FIRST = PHRASES.toSorted((a, b) => b.pairs.length - a.pairs.length);

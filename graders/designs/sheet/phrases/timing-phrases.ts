@@ -1,8 +1,5 @@
 import { type Phrase, phrasesIn } from "./phrase-table.ts";
 
-/** The label of a block whose fan-out leaves out celebrities. */
-export const SKIPS_BIGGEST = "[] except for the biggest accounts";
-
 /** The phrases for when a step runs. A sheet stores them as arrows, blocks and replies instead of attributes. */
 export const TIMING: readonly Phrase[] = phrasesIn(
   `without waiting | async=yes | asynchronous call | async, asynchronously, fire and forget, background, non-blocking, don't block
@@ -11,7 +8,6 @@ export const TIMING: readonly Phrase[] = phrasesIn(
   in parallel | parallel=yes | | concurrently
   every {duration} | every={duration} | | poll, cron, interval, schedule, periodically, repeat, loop
   sometimes | branch=[] sometimes
-  except for the biggest accounts | branch=${SKIPS_BIGGEST} | hybrid fan-out
   rarely | branch=rarely
   after a failure | branch=failure | | on error, compensate
   after a timeout | branch=timeout`,

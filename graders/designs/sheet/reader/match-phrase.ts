@@ -1,7 +1,7 @@
 import { durationSeconds } from "../../quantity/units.ts";
 import { lastWord } from "../../text/names.ts";
 import { type Phrase, PHRASES, phrasesIn, SLOT } from "../phrases/phrase-table.ts";
-import { SKIPS_BIGGEST, TIMING } from "../phrases/timing-phrases.ts";
+import { TIMING } from "../phrases/timing-phrases.ts";
 import { SPELLINGS } from "./spelling-table.ts";
 import { stemFor, type Token, tokenize } from "./tokenize.ts";
 import { FUNCTION_WORDS, NEGATING } from "./word-lists.ts";
@@ -68,8 +68,7 @@ function allPatterns(): Pattern[] {
       patterns.push({ elements: rest, pairs, verbs });
   }
   for (const { text, pairs, verbs } of TIMING)
-    if (pairs[0]?.[1] !== SKIPS_BIGGEST)
-      patterns.push({ elements: elementsOfPhrase(text), pairs, verbs });
+    patterns.push({ elements: elementsOfPhrase(text), pairs, verbs });
   for (const [operations, rows] of Object.entries(SPELLINGS))
     for (const { text, pairs, verbs } of phrasesIn(rows, operations))
       patterns.push({ elements: text.split(" ").map(elementOfSpelling), pairs, verbs });

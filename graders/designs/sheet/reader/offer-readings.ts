@@ -4,7 +4,7 @@ import { dataName } from "../../text/data-name.ts";
 import { findName, includesName } from "../../text/names.ts";
 import { findPhrases } from "../phrases/find-phrases.ts";
 import { type Phrase, PHRASES, SLOT } from "../phrases/phrase-table.ts";
-import { SKIPS_BIGGEST, TIMING } from "../phrases/timing-phrases.ts";
+import { TIMING } from "../phrases/timing-phrases.ts";
 import { conditionValue } from "./brackets.ts";
 import { type Change, type OfferedReading, applyChange } from "./change-reading.ts";
 import { dataNamed } from "./find-data.ts";
@@ -16,10 +16,7 @@ import { isAccess, VERBS } from "./verb-table.ts";
 import { CONTAINERS, FUNCTION_WORDS, MISSING, NEGATING, STATUS_COLUMNS } from "./word-lists.ts";
 
 const MAX_PHRASES = 8;
-const OFFERED_PHRASES = [
-  ...PHRASES,
-  ...TIMING.filter(({ pairs }) => pairs[0]?.[1] !== SKIPS_BIGGEST),
-];
+const OFFERED_PHRASES = [...PHRASES, ...TIMING];
 /** What to offer for a slot if the words have no amount. */
 const USUAL_AMOUNTS: Readonly<Record<string, readonly string[]>> = {
   duration: ["1s", "1m", "1h"],

@@ -1,5 +1,5 @@
 import type { Box } from "../../design/design.ts";
-import { parseMessage } from "../drawing/step-label.ts";
+import { stepMessage } from "../edit/step-message.ts";
 import { type Board, type Diagram, findBox, type Step } from "../edit/read-board.ts";
 import { isBroker, isLogic, isServer } from "../edit/box-roles.ts";
 import type { TracePlace } from "./way.ts";
@@ -22,7 +22,7 @@ export function callsIn(board: Board, steps: readonly Step[]): TracedCall[] {
   for (const step of steps) {
     const [from, to] = [findBox(board, step.from), findBox(board, step.to)];
     if (step.isReply || from === undefined || to === undefined) continue;
-    const { parts } = parseMessage(step.text);
+    const { parts } = stepMessage(step);
     const rows = parts.flatMap(({ words }) => ACCESS.exec(words)?.[1] ?? []);
     const verbs = parts.map(({ words }) => words.split(" ")[0] ?? "");
     calls.push({

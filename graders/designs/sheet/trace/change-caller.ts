@@ -1,5 +1,6 @@
 import type { Box } from "../../design/design.ts";
-import { parseMessage, printMessage } from "../drawing/step-label.ts";
+import { printMessage } from "../drawing/step-label.ts";
+import { stepMessage } from "../edit/step-message.ts";
 import type { Dialect } from "../edit/dialect.ts";
 import { isAlong } from "../edit/edit-arrows.ts";
 import { changeStep, type NewStep, removeStep } from "../edit/edit-steps.ts";
@@ -102,7 +103,7 @@ function changeFor(
   if (plain === undefined || ![from, caller].some(isFeeder)) return { from: caller.name };
   const { arrow, text } = spelled(plain, place, dialect);
   if (!isBroker(to) && !isServer(to)) return { from: caller.name, arrow };
-  const pairs = parseMessage(step.text).parts.flatMap((part) => part.pairs ?? []);
+  const pairs = stepMessage(step).parts.flatMap((part) => part.pairs ?? []);
   const detailed = printMessage({ parts: [{ words: plain.words, pairs }], comment: "" });
   return { from: caller.name, arrow, text: pairs.length > 0 ? detailed : text };
 }

@@ -1,4 +1,5 @@
-import { parseMessage, printMessage } from "../drawing/step-label.ts";
+import { printMessage } from "../drawing/step-label.ts";
+import { stepMessage } from "../edit/step-message.ts";
 import type { Dialect } from "../edit/dialect.ts";
 import { addLines, changeStep, removeStep, stepLine } from "../edit/edit-steps.ts";
 import { type Board, type Diagram, readBoard, type Step } from "../edit/read-board.ts";
@@ -15,7 +16,7 @@ export function setHeld(
 ): string {
   let result = text;
   for (const call of connectionOf(readBoard(text), diagram, step)) {
-    const pairs = parseMessage(call.step.text).parts.flatMap((part) => part.pairs ?? []);
+    const pairs = stepMessage(call.step).parts.flatMap((part) => part.pairs ?? []);
     const plain = isHeld ? dialect.spell("hold", call.to) : dialect.comment(diagram.id);
     const parts = [{ words: isHeld ? "hold" : "", pairs }];
     const message = pairs.length > 0 ? printMessage({ parts, comment: "" }) : plain;

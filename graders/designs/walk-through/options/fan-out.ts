@@ -3,11 +3,10 @@ import { isLogic } from "../../sheet/edit/box-roles.ts";
 import { addBox, freeName } from "../../sheet/edit/edit-boxes.ts";
 import { addStep, changeStep, removeStep } from "../../sheet/edit/edit-steps.ts";
 import { type Diagram, diagramNow, readBoard } from "../../sheet/edit/read-board.ts";
+import { applyLine } from "../../sheet/line/apply-line.ts";
 import { queueSteps } from "../../sheet/line/reroute.ts";
 import type { LinePlace } from "../../sheet/line/step-line.ts";
 import { callsIn, type TracedCall } from "../../sheet/trace/calls.ts";
-import { SKIPS_BIGGEST } from "../../sheet/phrases/timing-phrases.ts";
-import { setBranch } from "../../sheet/trace/edit-frames.ts";
 import type { StepOption } from "./rank-options.ts";
 
 /** Data that one request can prepare, and so spare another request some reads. */
@@ -93,15 +92,14 @@ function precompute(text: string, { data, reader, writer, spared, lookups }: Pre
   return dropAbandonedArrows(text, start ? queueSteps(result, now, start) : result);
 }
 
-function fetchOnRead(
-  { text, dialect }: LinePlace,
-  { data, reader, writer, lookups }: Prepared,
-): string {
+function fetchOnRead(place: LinePlace, { data, reader, writer, lookups }: Prepared): string {
+  const { text } = place;
   const [write] = callsOf(text, writer, [`write ${data}`]);
   const [read] = callsOf(text, reader, [`read ${data}`]);
   const [lookup] = callsOf(text, writer, lookups);
   if (!write || !read || !lookup) return text;
-  const skipped = setBranch(text, writer, write.step, SKIPS_BIGGEST, dialect);
+  const atWrite = { ...place, diagram: writer, at: write.step, part: write.rows.indexOf(data) };
+  const skipped = applyLine("[except=largest]", atWrite).result?.text ?? text;
   if (callsOf(text, reader, lookups).length > 0) return skipped;
   const now = diagramNow(skipped, reader);
   return addStep(

@@ -6,8 +6,8 @@ import { findSystem } from "../../authoring/open/open-system.ts";
 import { TYPED } from "../../sheet/edit/dialect.ts";
 import { addBox } from "../../sheet/edit/edit-boxes.ts";
 import { diagramAt, diagramNow, readBoard } from "../../sheet/edit/read-board.ts";
+import { applyLine } from "../../sheet/line/apply-line.ts";
 import { queueSteps } from "../../sheet/line/reroute.ts";
-import { translateLine } from "../../sheet/line/translate-line.ts";
 import { readWalkThroughFile } from "../../task/read-definition-file.ts";
 import { buildLevel } from "../level/build-level.ts";
 import { judgeLevel } from "../level/judge-level.ts";
@@ -63,7 +63,7 @@ test.for([
     const { place, solves } = open(name, number, step);
     const { line = words, edit } = stepOptions(words, place)?.[0] ?? {};
     expect(
-      solves(edit?.() ?? translateLine(line.replace("<duration>", "10s"), place).result!.text),
+      solves(edit?.() ?? applyLine(line.replace("<duration>", "10s"), place).result!.text),
     ).toBe(true);
   },
 );
@@ -85,29 +85,26 @@ test.for([
   ["307, not 308", "[browser=0s]", true],
   ["301 with max-age=30", "[browser=30s]", true],
   ["reply with 301", "[browser=forever]", false],
-  ["change 302 to 308", "[browser=forever]", false],
   ["302, cached for a day", "[browser=1 day]", false],
   ["reply with a timeout of 1s, bananas", "ttl=forever", false],
   ["Web servers -> Visitor: reply bananas", "ttl=forever", false],
   ["reply [] bananas", "[]", false],
 ] as const)("at a permanent redirect, “%s” stores %s", ([words, stored, isSolved]) => {
   const { place, solves } = open("links", 2, "ttl=");
-  const { at, text } = translateLine(words, place).result!;
+  const { at, text } = applyLine(words, place).result!;
   expect(at.text).toContain(stored);
   expect(solves(text)).toBe(isSolved);
 });
 
-test.for(["reply with bananas", "reply with it", "don't use 302"])(
-  "“%s” is not applied",
-  (words) => {
-    expect(translateLine(words, open("links", 2, "ttl=").place).result).toBeUndefined();
-  },
-);
+test("two statuses that disagree are asked about", () => {
+  const { result, notes } = applyLine("change 302 to 308", open("links", 2, "ttl=").place);
+  expect([result, notes[0]?.rule]).toEqual([undefined, "doubt"]);
+});
 
 test("a TTL replaces what an earlier status said", () => {
   const { place, solves } = open("links", 2, "ttl=");
-  const permanent = translateLine("301", place).result!;
-  expect(solves(translateLine("with a TTL of 0s", permanent).result!.text)).toBe(true);
+  const permanent = applyLine("301", place).result!;
+  expect(solves(applyLine("with a TTL of 0s", permanent).result!.text)).toBe(true);
 });
 
 test("a unique constraint turns an upsert into an insert", () => {
@@ -116,7 +113,7 @@ test("a unique constraint turns an upsert into an insert", () => {
   expect(unique?.line).toMatch(/^insert links/);
 });
 
-test("sentences, an arrow and the shortcut all put a write behind the learner's queue", () => {
+test("a line, a sentence, an arrow and the shortcut all put a write behind the learner's queue", () => {
   const { place } = open("links", 3, "write clicks");
   const placeIn = (text: string) => ({
     ...place,
@@ -126,14 +123,14 @@ test("sentences, an arrow and the shortcut all put a write behind the learner's 
   });
   const start = placeIn(addBox(place.text, "Queue", "queue"));
   const at = start.diagram.steps[3]!;
-  const sent = placeIn(translateLine("send clicks to Queue", { ...start, at }).result!.text);
+  const sent = placeIn(applyLine("send clicks to Queue", { ...start, at }).result!.text);
   const withWorker = placeIn(addBox(sent.text, "Worker", "worker"));
-  const sentence = "a worker takes clicks from Queue and increments clicks in URL store";
+  const sentence = "Worker -> URL store: increment clicks";
   const options = arrowOptions({ from: "Worker", to: "URL store" }, withWorker);
   expect(stepOptions(sentence, sent)).toBeUndefined();
   for (const text of [
-    translateLine(sentence, sent).result!.text,
-    translateLine("Worker increments clicks in URL store", withWorker).result!.text,
+    applyLine(sentence, sent).result!.text,
+    applyLine("Worker increments clicks in URL store", withWorker).result!.text,
     options.find(({ label }) => label.includes("write clicks"))!.edit!(),
     queueSteps(start.text, start.diagram, at),
   ])

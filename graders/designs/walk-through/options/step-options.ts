@@ -1,12 +1,17 @@
 import { TECHNIQUES } from "../../review/challenges/technique-table.ts";
-import { completeLine } from "../../sheet/line/complete-line.ts";
-import { boxNamed } from "../../sheet/line/place-step.ts";
-import { ARROW, readLine } from "../../sheet/line/read-line.ts";
-import { dataAt } from "../../sheet/line/read-operation.ts";
+import { applyLine } from "../../sheet/line/apply-line.ts";
+import { completeLine, inStandardForm } from "../../sheet/line/complete-line.ts";
+import { ARROW } from "../../sheet/line/find-ends.ts";
 import { slotNames } from "../../sheet/line/own-names.ts";
-import { lineOf, type LinePlace, PLACEHOLDER, printLine } from "../../sheet/line/step-line.ts";
-import { SKIPS_BIGGEST, TIMING } from "../../sheet/phrases/timing-phrases.ts";
-import { translateLine } from "../../sheet/line/translate-line.ts";
+import { boxNamed } from "../../sheet/line/place-step.ts";
+import {
+  dataAt,
+  lineOf,
+  type LinePlace,
+  PLACEHOLDER,
+  printLine,
+} from "../../sheet/line/step-line.ts";
+import { TIMING } from "../../sheet/phrases/timing-phrases.ts";
 import { clausesOf, findPhrases } from "../../sheet/phrases/find-phrases.ts";
 import { type Phrase, PHRASES, SLOT } from "../../sheet/phrases/phrase-table.ts";
 import { attributeOf } from "../../task/further-attributes.ts";
@@ -30,15 +35,16 @@ const MEANINGS: Readonly<Record<string, string>> = {
   "readers=bulk": "One query or join fetches many rows. The store still reads each row",
 };
 
+/** Skipping the fan-out is half of a change, so the whole change is offered instead. */
+const SKIPS_LARGEST = ["except", "largest"] as const;
+
 /** Everything that a step can do, closest to the typed words first. Undefined if kata has understood those words. */
 export function stepOptions(typed: string, place: LinePlace): StepOption[] | undefined {
-  const { result, notes } = translateLine(typed, place);
-  const isUnclear = notes.some(({ rule }) =>
-    /^(?:unread|left-out|impossible|not-at-delivery)$/.test(rule),
-  );
-  // Skipping the fan-out is half of a change, so the whole change is offered.
-  const skips = ["branch", SKIPS_BIGGEST] as const;
-  const isHalf = result !== undefined && states(result, skips) && !states(place, skips);
+  const { result, ignored, offers } = applyLine(typed, place);
+  const unread = meaningfulWords(ignored.join(" "));
+  const isUnclear = result === undefined || unread.length > 0;
+  const isHalf =
+    result !== undefined && states(result, SKIPS_LARGEST) && !states(place, SKIPS_LARGEST);
   if (!(isUnclear || isHalf) || PLACEHOLDER.test(typed) || ARROW.test(typed)) return undefined;
   const words = typed.replace(printLine(lineOf(place)), "");
   // The name of the step's own data says nothing about the change.
@@ -48,11 +54,13 @@ export function stepOptions(typed: string, place: LinePlace): StepOption[] | und
     .join(" ");
   const ranked = rankOptions(idea, [...reroutesAt(place), ...phraseOptions(words, place)]);
   // A single word may be left out, if the reading is also the closest option.
-  const leftOut = notes.find(({ rule }) => rule === "left-out")?.params.name ?? "";
-  const closest = meaningfulWords(leftOut).length < 2 && ranked[0]?.pair;
+  const closest = unread.length < 2 && !isHalf && ranked[0]?.pair;
   if (result && closest && states(result, closest) && !states(place, closest)) return undefined;
   const begun = completeLine(typed, place).filter(({ line }) => line.startsWith(typed));
-  return [...begun.filter((it) => ranked.every(({ label }) => label !== it.label)), ...ranked];
+  const isNew = ({ label }: StepOption): boolean => ranked.every((it) => it.label !== label);
+  const readings = offers.filter((it) => begun.every(({ line }) => line !== it.line));
+  // The closest idea may be a larger change than any reading of the words, so it stays in view.
+  return [...begun.filter(isNew), ...ranked.toSpliced(1, 0, ...readings.filter(isNew))];
 }
 
 function states(place: LinePlace, [name, value]: Phrase["pairs"][number]): boolean {
@@ -80,13 +88,13 @@ function phraseOptions(words: string, place: LinePlace): StepOption[] {
     (question.at ? question.options : []).map(({ id, text: label }) => ({
       label,
       keywords: name,
-      line: printLine(readLine(`[${name}=${id}]`, place)),
+      line: inStandardForm(`[${name}=${id}]`, place),
     })),
   );
   const options: StepOption[] = [];
   for (const phrase of [...PHRASES, ...TIMING]) {
     const [name = ""] = phrase.pairs[0] ?? [];
-    if (phrase.pairs[0]?.[1] === SKIPS_BIGGEST) continue;
+    if (phrase.pairs[0]?.join() === SKIPS_LARGEST.join()) continue;
     if (!phrase.verbs.includes(verb) || (name === "browser" ? !hasClient : at.isReply)) continue;
     const [label = ""] = clausesOf(phrase, words, columns, []);
     const hasBlank = PLACEHOLDER.test(label);
@@ -101,9 +109,7 @@ function phraseOptions(words: string, place: LinePlace): StepOption[] {
         (found?.terms.length ?? 0) +
         2 * Number(name === asked) -
         5 * Number(label.includes("<column>")),
-      line: hasBlank
-        ? label
-        : printLine(readLine(isInsert ? `as an insert, ${label}` : label, place)),
+      line: hasBlank ? label : inStandardForm(isInsert ? `as an insert, ${label}` : label, place),
     });
   }
   return [...answers, ...options].filter(({ line }) => line !== old);

@@ -60,7 +60,7 @@ export const Dictation = z.strictObject({
       quote,
     }),
   ).describe(
-    "Answers the open challenge, by the step numbers from next_question: `3: <their words for what step 3 does>`, `after 3: API -> DB: read notes`, `remove 3`, `move 3 to 2`, `explain: <their words>`, or `as drawn` if they confirm kata's assumption",
+    "Answers the open challenge, by the step numbers from next_question: `3: <what step 3 does, as SQL, a Redis command, or a verb with its data and phrases>`, `after 3: API -> DB: read notes`, `remove 3`, `move 3 to 2`, `explain: <their words>`, or `as drawn` if they confirm kata's assumption",
   ),
   estimates: listOf(
     z.strictObject({

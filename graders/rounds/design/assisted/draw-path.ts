@@ -1,7 +1,7 @@
 import { addJob, setDiagramText } from "../../../designs/sheet/edit/edit-steps.ts";
 import { type Diagram, readBoard } from "../../../designs/sheet/edit/read-board.ts";
 import { validLines } from "../../../designs/sheet/edit/valid-lines.ts";
-import { parseMessage } from "../../../designs/sheet/drawing/step-label.ts";
+import { stepMessage } from "../../../designs/sheet/edit/step-message.ts";
 import type { DictatedPath } from "./dictation.ts";
 import { diagramOf, keepAttributes } from "./keep-answers.ts";
 import { refusal } from "./refusal.ts";
@@ -52,9 +52,12 @@ export function drawPath(sheet: string, path: DictatedPath): ReturnType<typeof k
 
 /** Each `name=value`, by its place: the box, the operation, and how often the same came before. */
 function attributesIn(diagram: Diagram | undefined): Map<string, string> {
-  const all = (diagram?.steps ?? []).flatMap(({ to, text }) =>
-    parseMessage(text).parts.flatMap(({ words, pairs = [] }) =>
-      pairs.map((pair) => ({ attribute: pair.join("="), key: [to, words, ...pair].join() })),
+  const all = (diagram?.steps ?? []).flatMap((step) =>
+    stepMessage(step).parts.flatMap(({ words, pairs = [] }) =>
+      pairs
+        // The verb `insert` is the step itself, which the path's quote covers.
+        .filter(([name]) => name !== "mode" || /\bmode *[=:]|\bas an? /.test(step.text))
+        .map((pair) => ({ attribute: pair.join("="), key: [step.to, words, ...pair].join() })),
     ),
   );
   return new Map(

@@ -6,11 +6,8 @@ import {
   readBoard,
   type Step,
 } from "../../../designs/sheet/edit/read-board.ts";
-import {
-  type MessagePart,
-  parseMessage,
-  printMessage,
-} from "../../../designs/sheet/drawing/step-label.ts";
+import type { MessagePart } from "../../../designs/sheet/drawing/step-label.ts";
+import { changedLabel, stepMessage } from "../../../designs/sheet/edit/step-message.ts";
 import { API_NOTE } from "../../../designs/sheet/api/api-note.ts";
 
 /* An assistant redraws a whole path or part, and may leave out answers that kata wrote there. */
@@ -53,7 +50,7 @@ export function keepAttributes(
   const keptOf = ({ pairs }: Operation): Pairs => pairs.filter(([name]) => !dropped.includes(name));
   let sheet = drawn;
   for (const step of diagram?.steps ?? []) {
-    const message = parseMessage(step.text);
+    const message = stepMessage(step);
     const parts = message.parts.map((part, at) => {
       const operation = now.find((it) => it.step === step && it.part === at);
       const source = operation && sources.get(operation);
@@ -63,7 +60,7 @@ export function keepAttributes(
       return added.length === 0 ? part : { ...part, pairs: [...(part.pairs ?? []), ...added] };
     });
     if (diagram !== undefined && parts.some((part, at) => part !== message.parts[at]))
-      sheet = changeStep(sheet, diagram, step, { text: printMessage({ ...message, parts }) });
+      sheet = changeStep(sheet, diagram, step, { text: changedLabel(step, { ...message, parts }) });
   }
   const stated = now.flatMap(({ pairs }) => pairs.map((pair) => pair.join("=")));
   const lost = old
@@ -105,7 +102,7 @@ export function diagramOf(sheet: string, id: string): Diagram | undefined {
 
 function operationsOf(diagram: Diagram | undefined): Operation[] {
   return (diagram?.steps ?? []).flatMap((step) =>
-    parseMessage(step.text).parts.map(({ words, pairs = [] }, part) => ({
+    stepMessage(step).parts.map(({ words, pairs = [] }, part) => ({
       step,
       part,
       words,

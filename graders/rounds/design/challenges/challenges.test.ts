@@ -76,11 +76,25 @@ test("an edit of the worksheet is a first answer too, unless the worksheet notes
   expect(posedChallenges(helped)).toEqual([{ id: RACE, wasHelped: true }]);
 });
 
-test("own words add to a step, and keep its earlier fix", async () => {
+test("a plain verb adds to a step, and keeps its earlier fix", async () => {
   const { steps } = readBoard(SILENT).diagrams.find(({ id }) => id === "book")!;
   const number = steps.findIndex(({ text }) => text === "write assignments") + 1;
-  const session = await answered("with a lock", `book ${number}: mark the assignment as pending`);
+  const session = await answered(
+    "with a lock",
+    `book ${number}: save the assignment with status pending`,
+  );
   expect(sheetOf(session)).toMatch(/write assignments \[(?=.*guard=lock).*state=pending/);
+});
+
+test("a line with a doubt changes nothing, and each offered reading can be typed", async () => {
+  const { steps } = readBoard(SILENT).diagrams.find(({ id }) => id === "book")!;
+  const start = `book ${steps.findIndex(({ text }) => text === "write assignments") + 1}: `;
+  const { events } = await answered(`${start}row lock`);
+  expect(events.filter(({ kind }) => kind === "placed")).toEqual([]);
+  const lines = events.flatMap((it) => (it.kind === "remark" ? it.text.split("\n") : []));
+  expect(lines.join()).toContain("“row lock”");
+  const offer = lines.find((it) => it.startsWith(start))!;
+  expect(sheetOf(await answered(offer))).toContain("write assignments [guard=lock]");
 });
 
 test("prose changes nothing, and undo restores the worksheet", async () => {

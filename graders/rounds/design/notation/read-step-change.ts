@@ -1,4 +1,3 @@
-import { parseMessage } from "../../../designs/sheet/drawing/step-label.ts";
 import { addJob, removeStep } from "../../../designs/sheet/edit/edit-steps.ts";
 import {
   diagramNow,
@@ -6,18 +5,12 @@ import {
   type Diagram,
   type Step,
 } from "../../../designs/sheet/edit/read-board.ts";
-import { applyLine } from "../../../designs/sheet/line/apply-line.ts";
-import { completeLine } from "../../../designs/sheet/line/complete-line.ts";
-import { lineNotesText } from "../../../designs/sheet/line/line-notes.ts";
-import { ARROW } from "../../../designs/sheet/line/read-line.ts";
-import {
-  type LinePlace,
-  lineOf,
-  printLine,
-  PLACEHOLDER,
-} from "../../../designs/sheet/line/step-line.ts";
-import { translateLine } from "../../../designs/sheet/line/translate-line.ts";
-import { PHRASES } from "../../../designs/sheet/phrases/phrase-table.ts";
+import { type AppliedLine, applyLine } from "../../../designs/sheet/line/apply-line.ts";
+import { completeLine, inStandardForm } from "../../../designs/sheet/line/complete-line.ts";
+import { phrasesFor, unreadIn } from "../../../designs/sheet/line/search-line.ts";
+import { ignoredText, lineNotesText } from "../../../designs/sheet/line/line-notes.ts";
+import { ARROW } from "../../../designs/sheet/line/find-ends.ts";
+import { type LinePlace, lineOf, printLine } from "../../../designs/sheet/line/step-line.ts";
 import { swapSteps } from "../../../designs/sheet/trace/move-step.ts";
 import { meaningfulWords } from "../../../designs/text/filler-words.ts";
 import { type OpenEntry, stepInQuestion } from "../challenges/open-entry.ts";
@@ -36,7 +29,8 @@ const NUMBERED = /^(?:(after|before) )?(?:step )?(\d+): *(.+)/i;
 const REARRANGING = /^(?:remove (\d+)|move (\d+) to (\d+))$/i;
 /** `100:1 reads to writes` names no step. */
 const RATIO = /^\d+:\d/;
-const MAX_OFFERS = 3;
+const MAX_SEARCH_HITS = 3;
+const MAX_READINGS = 8;
 
 /** Reads a change to the listed request, or to the request or job whose ID starts the line. */
 export function readStepChange(
@@ -104,7 +98,7 @@ export function numberedSteps(design: OwnDesign, diagram: Diagram): string[] {
 }
 
 function linePlace({ text, subject }: OwnDesign, diagram: Diagram, at: Step | number): LinePlace {
-  return { text, subject, dialect: subject.format.dialect, diagram, at };
+  return { text, subject, dialect: subject.format.dialect, diagram, at, keepsClauses: true };
 }
 
 function stepText(place: LinePlace, { from, to }: Step): string {
@@ -113,66 +107,67 @@ function stepText(place: LinePlace, { from, to }: Step): string {
 
 /** Without a step's number, words are applied only if all of them are read. Prose at most gets an offer. */
 function barePhrase(typed: string, place: LinePlace): DesignChange | undefined {
-  const { result, notes } = translateLine(typed, place);
-  const isGuess = notes.some(({ rule }) =>
-    ["left-out", "comment", "new-step", "new-data"].includes(rule),
-  );
-  const opening = typed.toLowerCase().split(" ").slice(0, 2).join(" ");
-  const startsAsPhrase = PHRASES.some(({ text }) => text.startsWith(`${opening} {`));
-  // One word, such as "still" or "already", can be a technique's term by accident.
-  const isWhole =
-    applyLine(typed, place).result !== undefined || (!isGuess && meaningfulWords(typed).length > 1);
-  if (result !== undefined && (isWhole || startsAsPhrase)) return applied(typed, place);
-  const offers = offersFor(typed, place, true);
+  const { result, notes, ignored } = applyLine(typed, place);
+  const isWhole = result !== undefined && meaningfulWords(ignored.join(" ")).length === 0;
+  const isOtherStep = notes.some(({ rule }) => rule === "new-data");
+  const saysNothing = ignored.length > 0 && notes.some(({ rule }) => rule === "unchanged");
+  if (isWhole && !isOtherStep && !saysNothing) return applied(typed, place);
+  const offers = offersText(searchHits(typed, place, true), place);
   return offers === undefined ? undefined : { reading: offers };
 }
 
 function applied(typed: string, place: LinePlace): DesignChange {
-  const { result, notes, draft } = translateAdding(typed, place);
-  if (draft !== undefined || PLACEHOLDER.test(typed))
-    return { reading: `Fill in the blank, and type it again: ${draft ?? typed}` };
-  if (result === undefined)
-    return { reading: sentences(lineNotesText(notes), offersFor(typed, place, false)) };
+  const line = applyLine(typed, place);
+  const { result, notes, ignored } = line;
+  if (result === undefined) return refused(lineNotesText(notes), typed, line, place);
+  // A change in an interview is an answer, so words that would only be a comment are asked about.
+  if (ignored.length > 0 && notes.some(({ rule }) => rule === "unchanged"))
+    return refused(`kata reads no change in “${ignored.join(" … ")}”.`, typed, line, place);
   return {
     text: result.text,
-    reading: sentences(`I read that as ${stepText(result, result.at)}.`, lineNotesText(notes)),
+    reading: sentences(
+      `I read that as ${stepText(result, result.at)}.`,
+      ignoredText(ignored),
+      lineNotesText(notes),
+    ),
   };
 }
 
-/** The terminal has no editor that holds the step, so own words add to a step. Only a line in phrases replaces it. */
-function translateAdding(typed: string, place: LinePlace): ReturnType<typeof translateLine> {
-  const read = translateLine(typed, place);
-  const hasRemoved = read.notes.some(({ rule }) => rule === "removed");
-  if (read.result === undefined || !hasRemoved || applyLine(typed, place).result) return read;
-  const [old, now] = [lineOf(place), lineOf(read.result)];
-  const [added, second] = now.parts;
-  const part = old.parts.find(({ verb, data }) => verb === added?.verb && data === added.data);
-  if (added === undefined || part === undefined || second !== undefined) return read;
-  if (added.attributes.has("guard")) part.attributes.delete("column");
-  for (const [name, value] of added.attributes) part.attributes.set(name, value);
-  for (const [name, value] of now.timing) old.timing.set(name, value);
-  const { from, to, text } = read.result.at;
-  const { result, notes } = applyLine(
-    `${from} -> ${to}: ${printLine(old)} [] ${parseMessage(text).comment}`,
-    place,
-  );
-  const unread = read.notes.filter(({ rule }) => rule === "left-out");
-  return result === undefined
-    ? read
-    : { result, notes: [...notes.filter(({ rule }) => rule !== "comment"), ...unread] };
+function refused(
+  why: string,
+  typed: string,
+  { offers }: AppliedLine,
+  place: LinePlace,
+): DesignChange {
+  // A reading's meaning stands where its comment would, so that the whole line can be typed.
+  const readings = offers
+    .slice(0, MAX_READINGS)
+    .map(({ line, detail }) => line.replace(/ \/\/ [^;]*/, "") + (detail ? ` // ${detail}` : ""));
+  const lines = readings.length > 0 ? readings : searchHits(typed, place, false);
+  return { reading: sentences(why, offersText(lines, place)) };
 }
 
 /** The phrases that are nearest to the typed words. Listing all phrases for the question would give the fix away. */
-function offersFor(typed: string, place: LinePlace, needsTerm: boolean): string | undefined {
-  const { diagram, at } = place;
-  const start = typeof at === "number" ? "" : `${diagram.id} ${diagram.steps.indexOf(at) + 1}: `;
-  const near = completeLine(typed, { ...place, asked: undefined }).filter(
-    ({ terms = [] }) => !needsTerm || terms.length > 0,
-  );
-  const lines = near.slice(0, MAX_OFFERS).map(({ line }) => start + line);
-  return lines.length === 0
-    ? undefined
-    : ["If you mean one of these, type it:", ...lines].join("\n");
+function searchHits(typed: string, place: LinePlace, needsTerm: boolean): string[] {
+  const unasked = { ...place, asked: undefined };
+  const near = needsTerm
+    ? phrasesFor(typed, unreadIn(typed, unasked), unasked).filter(({ terms }) => terms?.length)
+    : completeLine(typed, unasked);
+  return near.slice(0, MAX_SEARCH_HITS).map(({ line }) => inStandardForm(line, place));
+}
+
+function offersText(lines: readonly string[], { diagram, at }: LinePlace): string | undefined {
+  if (lines.length === 0) return undefined;
+  const position =
+    typeof at !== "number"
+      ? ` ${diagram.steps.indexOf(at) + 1}`
+      : at > 0
+        ? ` after ${at}`
+        : diagram.steps.length > 0
+          ? " before 1"
+          : "";
+  const start = `${diagram.id}${position}: `;
+  return ["If you mean one of these, type it:", ...lines.map((it) => start + it)].join("\n");
 }
 
 function withNewJob(design: OwnDesign, firstStep: string): DesignChange | undefined {

@@ -1,4 +1,4 @@
-import { parseMessage } from "../../../designs/sheet/drawing/step-label.ts";
+import { stepMessage } from "../../../designs/sheet/edit/step-message.ts";
 import { readBoard, type Step } from "../../../designs/sheet/edit/read-board.ts";
 import { statementOf } from "../../../designs/review/wording/word.ts";
 import { percent } from "../../../designs/quantity/figures.ts";
@@ -75,7 +75,7 @@ function requestsOf(sheet: string, first: string = sheet): Side {
     [from, to, arrow, text, frames.length].join();
   const known = readBoard(first).diagrams.flatMap(({ steps }) => steps.map(keyOf));
   const lineOf = (step: Step, at: number): string =>
-    `${at + 1}. ${step.from} → ${step.to}: ${withoutAttributes(step.text)}${known.includes(keyOf(step)) ? "" : " (changed)"}`;
+    `${at + 1}. ${step.from} → ${step.to}: ${withoutAttributes(step)}${known.includes(keyOf(step)) ? "" : " (changed)"}`;
   const drawn = readBoard(sheet).diagrams.filter(({ steps }) => steps.length > 0);
   return new Map(
     drawn.map(({ id, name, steps }) => [
@@ -87,8 +87,8 @@ function requestsOf(sheet: string, first: string = sheet): Side {
 }
 
 /** Most attributes store an answer that the candidate picked in words. The table of tests shows their effect. */
-function withoutAttributes(text: string): string {
-  const { parts, comment } = parseMessage(text);
+function withoutAttributes(step: Step): string {
+  const { parts, comment } = stepMessage(step);
   return parts.map(({ words }) => words).join(" + ") || comment;
 }
 

@@ -1,0 +1,28 @@
+import { messageOf } from "../drawing/read-labels.ts";
+import { type ParsedMessage, parseMessage, printMessage } from "../drawing/step-label.ts";
+import { takeClauses } from "../phrases/take-clauses.ts";
+import { TIMING } from "../phrases/timing-phrases.ts";
+import type { Step } from "./read-board.ts";
+
+/** The board does not know the problem's providers and work, so it shows these labels as written. */
+const AS_WRITTEN: readonly string[] = ["", "call", "work"];
+
+/**
+ * A step as the grader reads it, in kata's operations: `INSERT INTO links …` is `write links [mode=insert]`. Ignored
+ * words are in the comment. A plain call, a response and a label with a doubt keep their words.
+ */
+export function stepMessage({ text, isReply, reading }: Step): ParsedMessage {
+  const { parts, doubts, ignored, comment } = reading;
+  if (isReply || doubts.length > 0 || parts.some(({ verb }) => AS_WRITTEN.includes(verb)))
+    return parseMessage(text);
+  return { ...messageOf(reading), comment: [...ignored, comment].filter(Boolean).join(", ") };
+}
+
+/** The label for a changed `stepMessage`. It keeps what the old label said about when the step runs. */
+export function changedLabel({ reading }: Step, { parts, comment }: ParsedMessage): string {
+  const when = reading.doubts.length > 0 ? [] : takeClauses(new Map(reading.timing), TIMING);
+  const timed = parts.map((part, at) =>
+    at === 0 ? { ...part, words: [part.words, ...when].join(", ") } : part,
+  );
+  return printMessage({ parts: timed, comment });
+}

@@ -1,0 +1,46 @@
+import { rowsIn } from "../edit/board-contents.ts";
+import { addRows } from "../edit/edit-rows.ts";
+import { findTable } from "../edit/edit-tables.ts";
+import { lostOf } from "../edit/keep-drawing.ts";
+import { readBoard } from "../edit/read-board.ts";
+import { takeClauses } from "../phrases/take-clauses.ts";
+import { TIMING } from "../phrases/timing-phrases.ts";
+import { isAccess } from "../reader/verb-table.ts";
+import type { LineNote } from "./line-notes.ts";
+import { dataAt, lineOf, type LinePlace, printLine } from "./step-line.ts";
+import type { StepPlace } from "./write-label.ts";
+
+/** Keeps a table in its box after the edited step, which was its last, has stopped using it. */
+export function withTablesKept(text: string, start: LinePlace): string {
+  if (typeof start.at === "number") return text;
+  const lost = lostOf(dataAt(start), dataAt({ ...start, text })).filter((it) =>
+    findTable(text, it),
+  );
+  return addRows(text, start.at.to, lost, start.dialect);
+}
+
+/** The data that an edit adds to the step's target, and the phrases that it removes from the step. */
+export function differences(before: LinePlace, after: StepPlace): LineNote[] {
+  const notes: LineNote[] = [];
+  const [old, now, owner] = [lineOf(before), lineOf(after), after.at.to];
+  const rows = rowsIn(readBoard(before.text), owner, before.dialect);
+  for (const { verb, data: name } of now.parts)
+    if (isAccess(verb) && !rows.includes(name))
+      notes.push({ rule: "new-data", params: { name, owner } });
+  for (const { verb, data } of old.parts)
+    if (verb !== "" && data !== "" && now.parts.every((it) => it.data !== data))
+      notes.push({ rule: "removed", params: { name: `${verb} ${data}` } });
+  const clauses = old.parts.flatMap(({ attributes }) => takeClauses(new Map(attributes)));
+  for (const name of [...clauses, ...takeClauses(new Map(old.timing), TIMING)])
+    if (printLine(old).includes(name) && !printLine(now).includes(name))
+      notes.push({ rule: "removed", params: { name } });
+  const { at } = before;
+  if (
+    typeof at !== "number" &&
+    at.from === after.at.from &&
+    at.to === owner &&
+    printLine(old) === printLine(now)
+  )
+    notes.push({ rule: "unchanged", params: { name: "" } });
+  return notes;
+}

@@ -1,0 +1,91 @@
+import { parseMessage, printMessage } from "../drawing/step-label.ts";
+import { typedSteps } from "../drawing/typed-steps.ts";
+import { changeStep } from "../edit/edit-steps.ts";
+import type { Step } from "../edit/read-board.ts";
+import { operationsAt } from "../reader/arrow.ts";
+import { readLabel } from "../reader/read-label.ts";
+import { usualSurroundings } from "../reader/usual-surroundings.ts";
+import { setHeld } from "../trace/edit-calls.ts";
+import { boxNamed } from "./place-step.ts";
+import type { TypedLine } from "./read-line.ts";
+import { lineOf, type LinePlace, readingAt } from "./step-line.ts";
+
+export type StepPlace = LinePlace & { readonly at: Step };
+
+/** Writes a step's label, with its attributes in brackets. Undefined if its two boxes cannot do these operations. */
+export function withLabel(line: TypedLine, place: StepPlace, isNew: boolean): string | undefined {
+  const { text, diagram, at: step, dialect } = place;
+  const [from, to] = [boxNamed(text, step.from), boxNamed(text, step.to)];
+  if (from === undefined || to === undefined) return undefined;
+  const [oldPart] = lineOf(place).parts;
+  const oldVerb = oldPart?.verb;
+  const old = ownWords(place);
+  const parts = [];
+  let isNameKept = false;
+  for (const { verb, data, attributes } of line.parts) {
+    const isPossible = operationsAt({ from, to }).some((it) => it === verb);
+    const isPlain = verb === "reply" || (verb === "call" && !isPossible);
+    const isKept = data === "" && verb === oldVerb && old.name !== undefined;
+    if (!isPossible && !isKept && (!isPlain || (verb === "reply") !== step.isReply))
+      return undefined;
+    const words = isKept ? (old.name ?? "") : isPlain ? "" : `${verb} ${data}`.trim();
+    parts.push({ words, pairs: attributes.size > 0 || words === "" ? [...attributes] : undefined });
+    isNameKept ||= isKept;
+  }
+  const keepsIgnored = !isNameKept && line.parts[0]?.verb === oldVerb;
+  const browser = line.parts[0]?.attributes.get("browser");
+  // A new step's comment is only its request's ID, and a redirect's comment would name the old status.
+  const isStale =
+    (isNew && line.ignored.length > 0) ||
+    (step.isReply && browser !== undefined && browser !== oldPart?.attributes.get("browser"));
+  const oldComment = isStale ? "" : old.comment;
+  const earlier = [...(keepsIgnored ? old.ignored : []), oldComment];
+  const remarks = (line.comment === undefined ? earlier : [line.comment]).filter(Boolean);
+  const added = line.ignored.filter((words) => remarks.every((it) => !it.includes(words)));
+  const message = { parts, comment: asComment([...remarks, ...added].join(", ")) };
+  if (!step.isReply && typedSteps({ from, to }, message, place.subject.task) === undefined)
+    return undefined;
+  const isHeld = parts[0]?.words === "hold";
+  const held =
+    isHeld === (oldVerb === "hold") ? text : setHeld(text, diagram, step, isHeld, dialect);
+  return changeStep(held, diagram, step, { text: printMessage(message) });
+}
+
+/** The oldest format has only free text. Just the clauses that say when a step runs are read. */
+export function asFreeText(line: TypedLine, written: string, place: LinePlace): TypedLine {
+  const timing = new Map<string, string>();
+  const words: string[] = [];
+  for (const clause of written.split(", ")) {
+    const read = readLabel(`call, ${clause}`, usualSurroundings("call"));
+    const isTiming =
+      read.timing.size > 0 &&
+      read.ignored.length + read.doubts.length === 0 &&
+      read.parts[0]?.attributes.size === 0;
+    if (isTiming) for (const [name, value] of read.timing) timing.set(name, value);
+    else words.push(clause);
+  }
+  const old = lineOf(place);
+  const label = words.join(", ") || (old.parts[0]?.data ?? "");
+  const kept = words.length === 0 ? old.timing : [];
+  return { ...line, label, timing: new Map([...kept, ...timing]), ignored: [], doubts: [] };
+}
+
+/** The words of a stored label that kata does not grade. `name` is a plain call's label, such as `POST /links`. */
+function ownWords(place: StepPlace): {
+  readonly name: string | undefined;
+  readonly ignored: readonly string[];
+  readonly comment: string;
+} {
+  const { parts, timing, doubts, ignored, comment } = readingAt(place, place.at);
+  if (doubts.length > 0) return { name: undefined, ignored: [], comment };
+  if (parts[0]?.verb !== "" && !place.at.isReply) return { name: undefined, ignored, comment };
+  const { words = "", pairs = [] } = parseMessage(place.at.text).parts[0] ?? {};
+  // Words that the reader takes as attributes would outlive the edit that removes those attributes.
+  const saysMore = timing.size > 0 || (parts[0]?.attributes.size ?? 0) > pairs.length;
+  return { name: saysMore ? ignored.join(" ") : words, ignored, comment };
+}
+
+/** A comment that starts with `+` would be read as a further operation. */
+function asComment(words: string): string {
+  return words.replace(/^[+ ]+/, "");
+}
