@@ -10,12 +10,17 @@ const REFUSING_GUARDS = ["state", "version", "unique"];
  * The first step that only the winner of a race may take, if a write says that its loser goes on too. On a write with an
  * idempotency key, going on is about a retry's duplicate.
  */
-export function stepOfLoser(blueprint: Blueprint, { hops }: Route, write: Hop): Hop | undefined {
+export function stepOfLoser(
+  blueprint: Blueprint,
+  { task, hops }: Route,
+  write: Hop,
+): Hop | undefined {
   const stated = hops.find((it) => isOneMessage(it, write) && goesOn(it));
   if (stated === undefined || !canBeRefused(write)) return undefined;
   const meant = goesOn(write) ? [write] : hops.filter((it) => isOneMessage(it, write));
   if (meant.some(hasRetryKey)) return undefined;
-  const requests = Object.values(blueprint.task.requests);
+  // A job may race with any request. A request that only releases a row, and finds that done, has lost no race.
+  const requests = task === undefined ? Object.values(blueprint.task.requests) : [task];
   if (!requests.some(({ contested }) => contested.includes(write.name))) return undefined;
   // Rivals share a row's ID as their key, unless each has created a row of its own.
   const hasOwnRow = hops.some(

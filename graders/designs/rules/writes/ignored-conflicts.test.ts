@@ -41,6 +41,17 @@ test.for<WriteCase>([
     ],
     [],
   ],
+  [
+    "a release finds the driver free already",
+    "uber",
+    [
+      [
+        "write trips + write assignments + write outbox",
+        "write assignments [guard=state, onConflict=continue] + write trips + write outbox",
+      ],
+    ],
+    [],
+  ],
   ["the later step has a key of its own", "twitter", [goOnAt(ATTEMPT)], []],
   ["a silent record covers a write without a key", "twitter", [KEYLESS_TWEET], []],
   [
