@@ -28,6 +28,10 @@ test.for<[string, RideLabels]>([
       expire: assign("set=currentTripID:null, where=currentTripID:?"),
     },
   ],
+  [
+    "a release from a status that an undrawn pickup sets",
+    { finish: `write trips + ${assign("set=status:free, where=status:riding")} + write outbox` },
+  ],
   ["a release without values", { finish: "write trips + write assignments + write outbox" }],
   [
     "a holder that the trip's condition compares",
@@ -64,6 +68,10 @@ test.for<[string, RideLabels]>([
   ["job-selects-unwritten-value", { poll: "read trips [where=status:searching]" }],
   ["endless-claim", { finish: "write trips [set=status:ended] + write outbox" }],
   ["endless-claim", { finish: `write trips + ${assign("set=currentTripID:null")} + write outbox` }],
+  [
+    "endless-claim",
+    { finish: `write trips + ${assign("set=status:free, where=status:offered")} + write outbox` },
+  ],
   ["endless-claim", { expire: assign("set=currentTripID:null, where=status:offered") }],
 ])("%s: %j", ([rule, labels]) => {
   expect(rulesIn(judgeRides(labels))).toEqual([rule]);

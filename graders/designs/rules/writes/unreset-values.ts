@@ -51,11 +51,13 @@ export function unresetClaim(
   const expires = (secondsOf(taking.attributes.ttl) ?? Infinity) < Infinity;
   if (expires || isUnseen(blueprint, `${claim.id}Step`)) return [];
   const writes = possibleResets(blueprint, claim, taking);
+  const endings = writes.filter((it) => blueprint.route(claim.endsIn ?? "")?.hops.includes(it));
   for (const wanted of first.condition ?? []) {
     const value = entryFor(valuesSetBy(taking), wanted.column);
     if (value === undefined || !differs(value, wanted)) continue;
     const taken = onRow.flatMap(valuesSetBy).filter((it) => !isSameValue(it, wanted));
     if (writes.some((write) => mayReset(write, value, taken))) continue;
+    if (endings.some((write) => resetsAfterUndrawnStep(blueprint, write, wanted))) continue;
     const unreset = { ...value, wanted: wanted.value };
     const params = { ends: claim.ends, reason: claim.why, unreset };
     return [gate({ rule: "endless-claim", params }, first)];
@@ -90,4 +92,13 @@ function mayReset(write: Hop, value: ColumnValue, taken: readonly ColumnValue[])
   if (tested !== undefined && differs(value, tested)) return false;
   if (write.isDelete === true || !("set" in write.attributes)) return true;
   return next !== undefined && (tested !== undefined || !takes);
+}
+
+/** Whether a write resets a value that no step sets. A request outside the problem, such as a pickup, may set that value. */
+function resetsAfterUndrawnStep({ hops }: Blueprint, write: Hop, wanted: ColumnValue): boolean {
+  const tested = entryFor(valuesTestedBy(write), wanted.column);
+  const resets = valuesSetBy(write).some((it) => isSameValue(it, wanted));
+  if (tested === undefined || !resets) return false;
+  const written = hops.filter((it) => isSameTable(it, write)).flatMap(valuesSetBy);
+  return !written.some((it) => isSameValue(it, tested));
 }
