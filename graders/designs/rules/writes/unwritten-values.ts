@@ -101,12 +101,15 @@ function mayInsert({ attributes, name }: Hop, { task }: Route): boolean {
   return task !== undefined || name === "outbox" || "key" in attributes;
 }
 
-/** Whether a job does work that a request does or needs for its new rows, or polls an outbox. */
+/**
+ * Whether a job does work that a request does or needs for its new rows, or polls an outbox. A job that only updates
+ * the polled rows may tidy up after a request outside the problem.
+ */
 function finishesRows(job: Route, { task, hops }: Route, poll: Hop): boolean {
   if (poll.name === "outbox") return true;
   const needed = [...(task?.mustFollow ?? []), ...hops.map(stepOf)];
   const work = job.hops.filter(
     (it) => ["write", "call"].includes(it.verb) && it.isDelete !== true && it.line > poll.line,
   );
-  return work.some((it) => needed.includes(stepOf(it)));
+  return work.some((it) => !isSameTable(it, poll) && needed.includes(stepOf(it)));
 }
