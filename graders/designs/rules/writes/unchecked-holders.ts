@@ -47,9 +47,7 @@ export function uncomparedHolders(blueprint: Blueprint, route: Route): Finding[]
     if (!("set" in write.attributes) || !testsOnlyStatus(blueprint, route, write)) continue;
     if (guarded.some((it) => it !== write && !isAlternative(it, write))) continue;
     // If the hold is a new row, that row's key may well name the holder.
-    const held = holdsOn(blueprint, route, write)
-      .filter((taking) => taking.condition?.some((entry) => changes(taking, entry)))
-      .flatMap(valuesSetBy);
+    const held = holdsOn(blueprint, route, write).filter(isUpdate).flatMap(valuesSetBy);
     const tested = write.condition?.find((entry) => held.some((it) => isSameValue(it, entry)));
     if (tested === undefined) continue;
     const params = { ...tested, request: route.request ?? "", data: write.name };
@@ -101,6 +99,11 @@ function testsOnlyStatus(blueprint: Blueprint, route: Route, write: Hop): boolea
     isSameKey(column, write.ownName ?? write.name) ||
     (table !== undefined && columnNamed(table, column)?.isPrimary === true);
   return valuesTestedBy(write).every((entry) => isConstant(entry) || picksRow(entry));
+}
+
+function isUpdate(write: Hop): boolean {
+  const { attributes, condition = [] } = write;
+  return attributes.mode === "update" || condition.some((entry) => changes(write, entry));
 }
 
 function expiringClaims({ task }: Blueprint): Claim[] {
