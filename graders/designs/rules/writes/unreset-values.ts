@@ -1,4 +1,5 @@
 import type { Blueprint } from "../../calculate/blueprint.ts";
+import { isConditional } from "../../design/branches.ts";
 import type { Hop } from "../../design/design.ts";
 import {
   contradicts,
@@ -14,7 +15,9 @@ import type { ColumnValue } from "../../task/column-values.ts";
 import type { Claim } from "../../task/design-parts.ts";
 import type { Message } from "../../text/message.ts";
 import { type Finding, gate } from "../check.ts";
+import { survivesCrash } from "../freshness/survives-crash.ts";
 import { isUnseen } from "../which-step.ts";
+import { lostTimer } from "./claim-timers.ts";
 
 /** A value that a claim leaves in its row for good. */
 export interface UnresetValue extends ColumnValue {
@@ -27,12 +30,12 @@ export function resetAdvice(unreset: UnresetValue): Pick<Message, "why" | "hint"
   const effect = isConstant(unreset) ? `sets \`${column}\` to \`${value}\`` : `fills \`${column}\``;
   return {
     why: `Your design ${effect}. The next request needs \`${wanted}\`, and no step then sets that.`,
-    hint: `Add a write that sets \`${column}\` back to \`${wanted}\` at that moment.`,
+    hint: `Add a write that sets \`${column}\` back to \`${wanted}\` at that moment. If the next request may take an expired row, say so in its condition.`,
   };
 }
 
 /**
- * Finds a value that keeps the next request from taking a claim, and that no write can change.
+ * Finds a value that keeps the next request from taking a claim, and that no write can change after a crash.
  * @param takings the writes that take the claim, in the order of their requests
  */
 export function unresetClaim(
@@ -56,8 +59,15 @@ export function unresetClaim(
     const value = entryFor(valuesSetBy(taking), wanted.column);
     if (value === undefined || !differs(value, wanted)) continue;
     const taken = onRow.flatMap(valuesSetBy).filter((it) => !isSameValue(it, wanted));
-    if (writes.some((write) => mayReset(write, value, taken))) continue;
     if (endings.some((write) => resetsAfterUndrawnStep(blueprint, write, wanted))) continue;
+    const resets = writes.filter(
+      (write) => mayReset(write, value, taken) && !usesHold(blueprint, claim, write, wanted),
+    );
+    if (resets.some((write) => !isTimerInMemory(blueprint, write, taking))) continue;
+    if (resets.length > 0) {
+      const lost = lostTimer(blueprint, claim, taking);
+      return lost === undefined ? [] : [gate(lost, first)];
+    }
     const unreset = { ...value, wanted: wanted.value };
     const params = { ends: claim.ends, reason: claim.why, unreset };
     return [gate({ rule: "endless-claim", params }, first)];
@@ -101,4 +111,22 @@ function resetsAfterUndrawnStep({ hops }: Blueprint, write: Hop, wanted: ColumnV
   if (tested === undefined || !resets) return false;
   const written = hops.filter((it) => isSameTable(it, write)).flatMap(valuesSetBy);
   return !written.some((it) => isSameValue(it, tested));
+}
+
+/** Whether a write sets the value with which a holder's own request uses a hold, such as `sold`. That releases nothing. */
+function usesHold({ routes }: Blueprint, claim: Claim, write: Hop, wanted: ColumnValue): boolean {
+  const next = entryFor(valuesSetBy(write), wanted.column);
+  if (claim.endsIn !== undefined || next === undefined || isSameValue(next, wanted)) return false;
+  // A job that hands an expired hold to the next holder has released it.
+  if ("if" in write.attributes) return false;
+  const uses = routes
+    .flatMap(({ task, hops }) => (task?.contested.includes(write.name) === true ? hops : []))
+    .filter((it) => isSameTable(it, write) && it.isBeforeReply && !isConditional(it));
+  return uses.flatMap(valuesSetBy).some((it) => isSameValue(it, next));
+}
+
+/** Whether a write is a delayed step of the claim's own request, which a crash loses. */
+function isTimerInMemory({ routes }: Blueprint, write: Hop, taking: Hop): boolean {
+  const isInRequest = routes.some(({ hops }) => hops.includes(write) && hops.includes(taking));
+  return isInRequest && "after" in write.attributes && !survivesCrash(write);
 }

@@ -2,7 +2,11 @@ import { expect, test } from "vitest";
 import { gradeEdited } from "../../../fixtures/design-sheet.ts";
 
 function rulesIn(edits: [string, string][]): string[] {
-  const { checks } = gradeEdited("ticket-booking", { edits }, { skipsIncidents: true }).design!;
+  const { checks } = gradeEdited(
+    "ticket-booking",
+    { edits },
+    { edition: 5, skipsIncidents: true },
+  ).design!;
   return checks.flatMap(({ faults }) => faults.map(({ rule }) => rule));
 }
 
@@ -20,4 +24,27 @@ test.for<[string, string[]]>([
     `UPDATE seats SET status = 'sold' WHERE seatID = :seat AND ${condition} + write bookings`,
   ];
   expect(rulesIn([HOLD, sale])).toEqual(expected);
+});
+
+const SELL = "UPDATE seats SET status = 'sold' WHERE status = 'held' AND holderID = :fan";
+const FREE = "UPDATE seats SET status = 'free' WHERE status = 'held' AND holderID = :fan";
+const REPLY = "Booking service-->>Fan: 201 or 409";
+const SETTLE = "+ write bookings [] sold, or free again";
+
+test.for<[string, [string, string][], string[]]>([
+  ["a job frees it", [[SETTLE, `${SETTLE}\nReconciler->>Booking DB: ${FREE}`]], []],
+  ["a job only sells it", [], ["endless-claim"]],
+  [
+    "a timer in memory frees it",
+    [[REPLY, `${REPLY}\nopt after 10m\nBooking service->>Booking DB: ${FREE}\nend`]],
+    ["work-never-resumed"],
+  ],
+])("a hold needs a free seat, whatever time it stores, and %s", ([, edits, expected]) => {
+  const values: [string, string][] = [
+    [HOLD[0], "UPDATE seats SET status = 'held', holderID = :fan WHERE status = 'free'"],
+    ["write seats [guard=state] + write bookings [] sold, if", `${SELL} + write bookings [] if`],
+    ["write seats [guard=state] extend the hold, if still ours", "read seats"],
+    [`write seats [guard=state] ${SETTLE}`, `${SELL} ${SETTLE}`],
+  ];
+  expect(rulesIn([...values, ...edits])).toEqual(expected);
 });
