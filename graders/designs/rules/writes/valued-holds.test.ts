@@ -48,3 +48,14 @@ test.for<[string, [string, string][], string[]]>([
   ];
   expect(rulesIn([...values, ...edits])).toEqual(expected);
 });
+
+test.for<[string, string[]]>([
+  ["serializable transaction", []],
+  ["transaction", ["lost-update"]],
+])("a hold reads its seat and then writes it, in a %s", ([label, expected]) => {
+  const steps = `critical ${label}
+    Booking service->>Booking DB: read seats
+    Booking service->>Booking DB: UPDATE seats SET status = 'held' WHERE seatID = :seat
+    end`;
+  expect(rulesIn([[`Booking service->>Booking DB: ${HOLD[0]}`, steps]])).toEqual(expected);
+});

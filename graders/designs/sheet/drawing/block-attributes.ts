@@ -9,6 +9,8 @@ import { KEEPS_RELEASED_GRADES } from "./released-label.ts";
 
 /** The attributes that a block's label can give to all of its steps. */
 const BLOCK_ATTRIBUTES = new Set(["after", "except"]);
+/** The label of a transaction whose isolation keeps two writers apart, as a lock does. */
+const SERIALIZABLE = /^\s*(?:transaction\W+)?serializable\b/i;
 
 /** What a label such as `after 10s` or `except for celebrities` says about the steps of its block. */
 export function blockAttributes({ keyword, label }: Frame): Pairs {
@@ -17,6 +19,7 @@ export function blockAttributes({ keyword, label }: Frame): Pairs {
   const words = label
     .replace(/^\[\] (?=except for the biggest accounts$)/, "")
     .replace(/\[\].*/, "");
+  if (keyword === "critical" && SERIALIZABLE.test(words)) return [["guard", "lock"]];
   const tokens = tokenize(tidyText(words));
   const pairs: Pairs[number][] = [];
   for (const at of tokens.keys()) {
