@@ -8,6 +8,8 @@ export function headlineKeyOf(
   finding: Diagnostic,
   request: string,
 ): string {
+  const claimKey = (ends: string): string => `claim.${claims?.find((it) => it.ends === ends)?.id}`;
+  const checkKey = check === "crash" ? `crash.${request}` : check;
   switch (finding.rule) {
     case "lost-update":
     case "condition-unchanged":
@@ -24,11 +26,13 @@ export function headlineKeyOf(
       return `stale.${finding.params.data}`;
     case "endless-claim":
     case "claim-end-not-checked":
-      return `claim.${claims?.find(({ ends }) => ends === finding.params.ends)?.id}`;
+      return claimKey(finding.params.ends);
+    case "work-never-resumed":
+      return "ends" in finding.params ? claimKey(finding.params.ends) : checkKey;
     case "known-flaw":
     case "flaw-not-checked":
       return `flaw.${request}.${requests[request]?.flaws.findIndex(({ why }) => why === finding.params.reason)}`;
     default:
-      return check === "crash" ? `crash.${request}` : check;
+      return checkKey;
   }
 }

@@ -91,6 +91,13 @@ describe("a hold of seats", () => {
     expect(aboutHold(changes)).toEqual(rules);
   });
 
+  test("fails the challenge on holds if a crash loses its timer", () => {
+    const changes = reserving(`${REPLY}\nBooking service${RELEASE}, after=10m]`, { jobs: INDEXER });
+    const { checks } = gradeChanged("ticket-booking", changes, OPTIONS).design!;
+    const faults = checks.flatMap((check) => check.faults);
+    expect(faults.find(({ rule }) => rule === "work-never-resumed")?.challenge).toBe("holdEnds");
+  });
+
   test("names the delay", () => {
     const report = gradeChanged("ticket-booking", queued("1h"), OPTIONS);
     expect(paramsOf(report, "claim-expires-late")).toMatchObject({
