@@ -43,8 +43,7 @@ test("a step is typed, and completed from the phrases and a new column, in one u
   expect(document.querySelector("[role=option][aria-selected=true]")).toBeNull();
   press("Enter");
   expect(saved()).toBe(before);
-  press("Tab");
-  click(/New column/);
+  click(/^only if <column> is unchanged/, /New column/);
   say(screen.getByLabelText<HTMLTextAreaElement>("Step").value.replace("<name>", "owner"));
   expect(saved()).toContain("API->>DB: write urls [guard=state, column=owner]");
   expect(saved()).toContain("urls(id pk, owner)");

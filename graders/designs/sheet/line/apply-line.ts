@@ -84,7 +84,7 @@ function applyStep(typed: string, start: LinePlace): AppliedLine {
   result = withBlockSettled(line, withJoinedWrites(line, result, notes), start);
   const { dialect, diagram, at } = result;
   const labeled = dialect.isTyped
-    ? withLabel(line, result, typeof start.at === "number")
+    ? withLabel(line, result, start)
     : changeStep(result.text, diagram, at, { text: dialect.spell(line.label, line.to) });
   if (labeled === undefined) return refusal("impossible", printLine(line));
   result = samePlace(labeled, result);

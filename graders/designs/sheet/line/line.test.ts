@@ -82,6 +82,7 @@ test.each<[string | number, string, string, string[]]>([
   ["trip", "write trips with a UUID", "write trips [id=uuid]", ["removed"]],
   ["trip", "with a UUID", "id=uuid", ["unchanged"]],
   ["write", "write drivers and save the trip in the same txn", "drivers + write trips", ["joined"]],
+  ["send", "Kafka -> Worker: deliver", "Worker: deliver\nKafka-)Worker: deliver", []],
   ["entry", "hold", "Client->>API: hold", []],
   [2, "on failure, call Stripe", "opt failure", ["new-hop", "new-hop"]],
 ])("at %s, %s changes the sheet and reports its side effects", (step, typed, written, rules) => {

@@ -13,13 +13,16 @@ import { lineOf, type LinePlace, readingAt } from "./step-line.ts";
 export type StepPlace = LinePlace & { readonly at: Step };
 
 /** Writes a step's label, with its attributes in brackets. Undefined if its two boxes cannot do these operations. */
-export function withLabel(line: TypedLine, place: StepPlace, isNew: boolean): string | undefined {
+export function withLabel(line: TypedLine, place: StepPlace, start: LinePlace): string | undefined {
   const { text, diagram, at: step, dialect } = place;
   const [from, to] = [boxNamed(text, step.from), boxNamed(text, step.to)];
   if (from === undefined || to === undefined) return undefined;
-  const [oldPart] = lineOf(place).parts;
+  const isNew = typeof start.at === "number";
+  // Between other boxes, the old label would have another reading.
+  const before = typeof start.at === "number" ? place : { ...start, at: start.at };
+  const [oldPart] = lineOf(before).parts;
   const oldVerb = oldPart?.verb;
-  const old = ownWords(place);
+  const old = ownWords(before);
   const parts = [];
   let isNameKept = false;
   for (const { verb, data, attributes } of line.parts) {
