@@ -37,11 +37,13 @@ export function completeLine(written: string, place: LinePlace): Completion[] {
   const { notes, offers } = applyLine(typed, place);
   const phrases = phrasesFor(typed, unread, place);
   const searched = [...phrases, ...operationsFor(typed, place), ...namesFor(typed, place)];
+  const isOffered = ({ label }: Completion): boolean =>
+    offers.some((it) => it.label.endsWith(` ${label}`));
   const found: Completion[] = [
     ...columnsFor(typed, unread, place),
     ...boxesFor(typed, notes[0]?.rule === "no-caller" ? notes[0].params.name : undefined, place),
     ...offers,
-    ...searched.slice(0, MAX_COMPLETIONS),
+    ...searched.filter((it) => !isOffered(it)).slice(0, MAX_COMPLETIONS),
     ...(phrases.some(({ terms }) => terms?.length) ? [] : askedPhrases(typed, unread, place)),
   ].map((it) => (offers.includes(it) ? it : { ...it, line: inStandardForm(it.line, place) }));
   const stepOf = ({ line }: Completion): string => line.replace(/ \/\/ [^;]*/, "");

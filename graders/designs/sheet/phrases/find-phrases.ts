@@ -67,18 +67,9 @@ export function findPhrases(
     .slice(dataAt + 1)
     .join(" ")
     .toLowerCase();
-  // A column after "on" is no term, and neither is the state of a row or the name of another write.
-  const plain = text
-    .replace(NEGATED_CONDITION, "")
-    .replace(/\bas the \w+ (?:change|update|insert)/, "")
-    .replace(/(?<=\b(?:on|where|and) )\w+_\w+|\bexpired(?! after)/g, "column");
+  // A column after "on" is no term.
   const stems = stemsOf(
-    verb === "read"
-      ? plain
-      : plain.replace(
-          /(?<=\b(?:if|where|still|unless|when)\b.*|from )(?:pending|in progress|succeeded|completed|paid|settled|captured|declined)/gi,
-          "",
-        ),
+    text.replace(NEGATED_CONDITION, "").replace(/(?<=\b(?:on|where|and) )\w+_\w+/g, "column"),
   );
   const keywords = stems.includes("no")
     ? []
