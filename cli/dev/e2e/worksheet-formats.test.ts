@@ -54,7 +54,7 @@ describe("kata worksheet grade --upgrade", () => {
       code: 1,
       stderr: expect.stringContaining(`Wrote ${name}.typed.md`),
     });
-    expect(run.stdout).toContain("API servers->>Follows DB: read follows [] ");
+    expect(run.stdout).toContain("API servers->>Follows DB: read follows // ");
     expect(copy).toMatch(/^---\nkata-worksheet: 3\n/);
     expect(workOn(copy)).toEqual(workOn(old));
     expect(copy).toContain("| `feedLength` | Entries kept in a feed | 800 | 500 |\n");

@@ -24,9 +24,7 @@ export function proposalLines({ questions }: DesignVerdict): ReportLine[] {
       text: `${placeOf(question)}: ${statementOf(question)}`,
       code: shown.flatMap((choice) => readingLines(question, choice)),
       more:
-        hiddenCount > 0
-          ? `In a terminal, kata offers ${hiddenCount} more. You can also reword the line.`
-          : "",
+        hiddenCount > 0 ? `Grade in a terminal to see ${hiddenCount} more, or write your own.` : "",
     });
   }
   return lines;

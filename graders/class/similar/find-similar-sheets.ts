@@ -82,7 +82,7 @@ function shapeIgnoring(given: ReadonlySet<string>, sheet: Worksheet): SheetShape
     work: JSON.stringify([
       [...rows.values()].map(({ answer, how }) => answer + how),
       [...slots.values()].map(({ body }) => body),
-      designLines(design).map(({ text }) => text),
+      designLines(design).map(({ text }) => readableLine(text)),
     ]),
     outline: lines
       .map((line) =>

@@ -51,7 +51,8 @@ function stepsIn({ paths }: Design): Fact[] {
   const facts: Fact[] = [];
   for (const hop of paths.flatMap(({ hops }) => hops)) {
     const { line, cachedReplyLine, verb, name, isDelete, part, attributes } = hop;
-    const key = JSON.stringify([verb, name, isDelete, part, Object.entries(attributes).toSorted()]);
+    const settings = Object.entries(attributes).map((pair) => pair.join("="));
+    const key = JSON.stringify([verb, name, isDelete, part, settings.toSorted()]);
     facts.push({ line, key });
     if (cachedReplyLine !== undefined) facts.push({ line: cachedReplyLine, key });
   }
