@@ -45,10 +45,8 @@ export function attributesOfBlocks(
     if (isNew && newlyRead.every(({ line }) => line !== frame.line))
       newlyRead.push({ line: frame.line, words: frame.label });
     if (asReleased.has(frame.line)) continue;
-    const hasWaited = earlier.some(
-      (it) =>
-        it.line > frame.line && it.to === call.from && it.from !== it.to && it.arrow !== "dotted",
-    );
+    const first = earlier.find((it) => it.line > frame.line && (it.from === call.from || it.to === call.from));
+    const hasWaited = first !== undefined && first.from !== call.from;
     for (const [name, value] of pairs) if (name !== "after" || !hasWaited) attributes[name] = value;
   }
   return attributes;

@@ -1,5 +1,5 @@
 import type { Hop } from "../../design/design.ts";
-import { durationSeconds } from "../../quantity/units.ts";
+import { durationSeconds, SECONDS } from "../../quantity/units.ts";
 import { memoized } from "../../text/memoized.ts";
 import { phraseAt } from "../reader/match-phrase.ts";
 import { tokenize } from "../reader/tokenize.ts";
@@ -15,7 +15,8 @@ const exactLabel = memoized((words): string => {
   const phrase = phraseAt(tokens, 0, "read");
   const [[name, value = ""] = []] = phrase?.end === tokens.length ? phrase.pairs : [];
   if (name === "miss") return name;
-  if (name === "every") return `every ${value}`;
+  // kata 0.7.0 took "once a month" for a plain loop.
+  if (name === "every") return (durationSeconds(value) ?? 0) <= SECONDS.week ? `every ${value}` : words;
   // kata 0.7.0 asked about each of these labels, but ran the steps under "on 5xx" for every request.
   return name === "branch" && LABELS.includes(value) && !words.includes("5xx") ? value : words;
 });

@@ -25,7 +25,7 @@ function timerIn(comment: string): string | undefined {
   const tokens = tokenize(tidyText(comment));
   for (const at of tokens.keys()) {
     const period = new Map(phraseAt(tokens, at, "write")?.pairs).get("every");
-    if (period !== undefined && ["every", "onc"].includes(tokens[at]?.stem ?? ""))
+    if (period !== undefined && /^(?:every|once)$/i.test(tokens[at]?.text ?? ""))
       return `every ${period}`;
   }
   return BATCHES.test(comment) ? "every 1s" : undefined;

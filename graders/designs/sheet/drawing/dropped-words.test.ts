@@ -74,8 +74,19 @@ test.each(["write daily with a lock", "read from, without retries", "write a wit
   },
 );
 
+test.each([
+  ["API->>DB: write rows only if header is unchanged", 4, { guard: "state", column: "header" }],
+  ["API->>DB: write rows [] + check quota [limit=5]", 4, {}],
+  ["API->>DB: write rows [] + insert clicks [mode=append]", 3, {}],
+  ["API->>Worker: read rows // a name", 4, {}],
+  ["loop once a month\nAPI->>DB: write rows\nend", 4, {}],
+])("%j raises nothing in edition %i, as in 0.7.0", (put, edition, attributes) => {
+  const { hops, proposals, problems } = read({ put, edition }, true);
+  expect([proposals, problems, hops[1]?.attributes, hops[1]?.everySeconds]).toEqual([[], [], attributes, undefined]);
+});
+
 test("the writes between BEGIN and COMMIT are one transaction", () => {
-  const put = ["BEGIN", "INSERT INTO rows", "INSERT INTO clicks", "COMMIT", "INSERT INTO index"]
+  const put = ["BEGIN, INSERT INTO rows", "INSERT INTO clicks", "COMMIT", "INSERT INTO index"]
     .map((it) => `API->>DB: ${it}`)
     .join("\n");
   expect(

@@ -3,7 +3,7 @@ import { nameWords } from "../../text/names.ts";
 import { plainWords } from "../../text/words.ts";
 import { operationsAt } from "../reader/arrow.ts";
 import type { Call } from "./call.ts";
-import type { LabeledCall } from "./timed-calls.ts";
+import type { ReadLabel } from "./read-labels.ts";
 import { splitLabel } from "../reader/split-label.ts";
 
 /* Finds the plain calls that may be the `hold` or the `work` that a request needs. */
@@ -29,21 +29,17 @@ export function namedConnection(calls: readonly Call[], ways: Ways): Call | unde
   );
 }
 
+/** The operations that some calls name, such as `hold` or `work resize`. */
+export function stepsSaidIn(calls: readonly Call[], labels: ReadonlyMap<Call, ReadLabel>): string[] {
+  const parts = calls.flatMap((call) => labels.get(call)?.reading.parts ?? []);
+  return parts.map(({ verb, data }) => `${verb} ${data}`.trim());
+}
+
 /**
  * The calls to ask about, each with the step that the request lacks.
- * @param elsewhere the calls of all background jobs, which may take a step for the request
+ * @param said the operations of the request, and of all background jobs, which may take a step for the request
  */
-export function impliedSteps(
-  calls: readonly Call[],
-  labeled: readonly LabeledCall[],
-  elsewhere: readonly string[],
-  ways: Ways,
-): Map<Call, string> {
-  const steps = labeled.flatMap((it) => it.steps ?? []);
-  const said = [
-    ...steps.map(({ operation, name }) => (operation === "hold" ? "hold" : `${operation} ${name}`)),
-    ...elsewhere,
-  ];
+export function impliedSteps(calls: readonly Call[], said: readonly string[], ways: Ways): Map<Call, string> {
   const isComment = (text: string): boolean =>
     text.includes("[]") || (splitLabel(text).statements[0]?.words === "" && text.includes("//"));
   const english = calls.filter(({ text, arrow }) => !isComment(text) && arrow !== "dotted");

@@ -2,8 +2,8 @@ import type { Attributes } from "../../task/attributes.ts";
 import { takeClauses } from "../phrases/take-clauses.ts";
 import { printBrackets } from "../reader/brackets.ts";
 import { printPart, takeValues } from "../reader/print-step.ts";
-import { isAccess, VERBS } from "../reader/verb-table.ts";
-import { stemFor } from "../reader/tokenize.ts";
+import { isAccess, verbOf } from "../reader/verb-table.ts";
+
 import { messageIn, type MessagePart, withAttribute } from "./step-label.ts";
 
 /** What a step does: `update drivers only if status is unchanged`. */
@@ -39,7 +39,7 @@ function printWords({ words, pairs = [] }: MessagePart): string {
   const attributes = new Map(pairs);
   const [verb = "", ...names] = words.split(" ");
   const isOperation =
-    VERBS.get(stemFor(verb))?.form === "own" && (!isAccess(verb) || names.length === 1);
+    verbOf({ text: verb })?.form === "own" && (!isAccess(verb) || names.length === 1);
   if (isOperation) return printPart({ verb, data: names.join(" "), attributes });
   const clauses = printPart({ verb: "", data: "", attributes });
   return words === "" ? clauses : `${words}${clauses.startsWith("[") ? "" : ","} ${clauses}`;

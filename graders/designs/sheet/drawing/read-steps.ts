@@ -3,6 +3,7 @@ import { isInForce } from "../../task/editions/editions.ts";
 import { isSameName } from "../../text/names.ts";
 import type { Doubt } from "../reader/reading.ts";
 import { isAccess } from "../reader/verb-table.ts";
+import { attributeProblem } from "./attribute-problem.ts";
 import type { Call } from "./call.ts";
 import { messageOf, type ReadLabel } from "./read-labels.ts";
 import { KEEPS_RELEASED_GRADES, releasedSteps } from "./released-label.ts";
@@ -41,7 +42,8 @@ export function readSteps(call: Call, label: ReadLabel, context: StepContext): R
   if (released === undefined) return { ...now, mayBeReply: true };
   const isSame = now.steps !== undefined && now.timing.size === 0 && areSame(now.steps, released);
   if (isSame) return { ...now, mayBeReply: false };
-  const isNewlyRead = now.steps !== undefined;
+  // An unknown attribute in what was a comment must not become an error.
+  const isNewlyRead = now.steps?.every((step) => isValid(step, assignment)) === true;
   if (isNewlyRead && !asReleased.has(call.line)) return { ...now, isNewlyRead };
   return { steps: released, timing: NO_TIMING, doubt: now.doubt, isNewlyRead, mayBeReply: false };
 }
@@ -76,6 +78,10 @@ function stepsNow(
     isNewlyRead: false,
     mayBeReply,
   };
+}
+
+function isValid({ attributes }: TypedStep, { system, task }: Assignment): boolean {
+  return Object.entries(attributes).every((pair) => attributeProblem(system.design ?? task, ...pair) === undefined);
 }
 
 function areSame(a: readonly TypedStep[], b: readonly TypedStep[]): boolean {

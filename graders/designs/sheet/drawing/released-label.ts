@@ -1,13 +1,15 @@
 import type { Assignment } from "../../task/assignment.ts";
 import type { EditionRange } from "../../task/editions/edition.ts";
 import { isInForce } from "../../task/editions/editions.ts";
+import { DURATION } from "../../task/attributes.ts";
+import { generalAttribute } from "../../task/further-attributes.ts";
 import { DATA_NAME } from "../../text/data-name.ts";
 import { memoized } from "../../text/memoized.ts";
 import { PHRASES, SLOT, WRITE_STEP, WRITE_VERBS } from "../phrases/phrase-table.ts";
 import { needsOperation } from "../reader/arrow.ts";
 import { inExactForm, type Pairs, splitAtBrackets } from "../reader/brackets.ts";
-import { phraseAt } from "../reader/match-phrase.ts";
-import { tokenize } from "../reader/tokenize.ts";
+
+
 import type { Call } from "./call.ts";
 
 import { type MessagePart, type ParsedMessage, printMessage } from "./step-label.ts";
@@ -23,21 +25,19 @@ const PHRASES_ON_ANY_ARROW: EditionRange = { sinceEdition: 4 };
 const LATER_ATTRIBUTES = ["onConflict", "after", "except"];
 const SLOTS: Readonly<Record<string, string>> = {
   column: String.raw`(?:\w+\.)?\w+`,
-  duration: String.raw`[\d.]+ ?[a-zµ]+(?:\d[\d.]* ?[a-zµ]+)*`,
+  duration: String.raw`(?:[\d.]+ ?[a-zµ]+)+`,
   number: String.raw`\d+`,
   percent: String.raw`[\d.]+%`,
 };
+const NO_NAME = /^(?:no|not|none|nothing|never|without|maybe|perhaps|later|todo|tbd)$/i;
 const WITH_DATA = ["read", "write", "delete", "work", ...WRITE_VERBS.keys()].join("|");
-const OPERATION = `(?:${WITH_DATA}) ${DATA_NAME}|call(?: ${DATA_NAME}){0,4}?|send|deliver|ack|relay|hold|push`;
-const PHRASE = PHRASES.filter(({ pairs }) => !LATER_ATTRIBUTES.includes(pairs[0]?.[0] ?? ""))
-  .map(({ text }) =>
-    text
-      .replace(/^and /, "")
-      .replace(/\b(?:an?|the|of) /g, "(?:$&)?")
-      .replace(SLOT, (_, slot: string) => SLOTS[slot] ?? ""),
-  )
-  .join("|");
-const PHRASED_PART = new RegExp(`^(?: (${OPERATION}))??((?:,? (?:and )?(?:${PHRASE}))+)$`, "iu");
+const OPERATION = `(?:${WITH_DATA}) ${DATA_NAME}|call(?: ${DATA_NAME})*|send|deliver|ack|relay|hold|push`;
+const RELEASED_PHRASES = PHRASES.filter(({ pairs }) => !LATER_ATTRIBUTES.includes(pairs[0]?.[0] ?? "")).map(({ text, pairs }) => {
+  const source = text.replace(/^and /, "").replace(/\b(?:an?|the|of) /g, "(?:$&)?").replace(SLOT, (_, slot: string) => `(${SLOTS[slot]})`);
+  return { pairs, pattern: new RegExp(`^,? (?:and )?${source}(?=$|[ ,])`, "i") };
+});
+const ONLY_OPERATION = new RegExp(`^(?:${OPERATION}|)$`, "iu");
+const MAX_OPERATION_WORDS = 5;
 const BARE_PART = new RegExp(`^(?:${OPERATION}|${DATA_NAME}|)$`, "iu");
 /** A condition that the row is still unclaimed. 0.7.0 read its column, and dropped its value. */
 const STILL_FREE =
@@ -119,24 +119,31 @@ function inPhrases({ parts, comment }: ParsedMessage): ParsedMessage | undefined
 
 const phrasedPart = memoized((text): MessagePart | undefined => {
   const exact = text.replaceAll("’", "'").replace(STILL_FREE, "only if $1 is unchanged");
-  const [, words = "", clauses] = PHRASED_PART.exec(` ${exact}`) ?? [];
-  if (clauses === undefined) return undefined;
-  const tokens = tokenize(clauses);
-  const pairs: Pairs[number][] = [];
-  for (let at = 0; at < tokens.length;) {
-    const phrase = phraseAt(tokens, at, "");
-    pairs.push(...(phrase?.pairs ?? []));
-    at = phrase?.end ?? at + 1;
+  const all = exact.split(/(?=[ ,])/);
+  for (let count = 0; count <= Math.min(MAX_OPERATION_WORDS, all.length - 1); count += 1) {
+    const words = all.slice(0, count).join("");
+    const pairs = ONLY_OPERATION.test(words) ? pairsOf(count === 0 ? ` ${exact}` : exact.slice(words.length)) : undefined;
+    if (pairs !== undefined) return { words, pairs };
   }
+  return undefined;
+});
+
+/** Takes the longest phrase off the start of a text, until nothing is left. */
+function pairsOf(text: string): Pairs | undefined {
+  const pairs: Pairs[number][] = [];
+  for (let rest = text; rest !== ""; ) {
+    const found = RELEASED_PHRASES.map(({ pattern, pairs: stated }) => ({ stated, match: pattern.exec(rest) ?? [""] }));
+    const [longest] = found.toSorted((a, b) => b.match[0].length - a.match[0].length);
+    const [words = "", value = ""] = longest?.match ?? [];
+    if (longest === undefined || words === "" || NO_NAME.test(value)) return undefined;
+    for (const [name, template] of longest.stated) pairs.push([name, template.replace(SLOT, value.replace(/^[a-z]\w*\./i, ""))]);
+    rest = rest.slice(words.length);
+  }
+  const hasBadTime = pairs.some(([name, value]) => generalAttribute(name)?.[1].form === DURATION && /^[\d.]/.test(value) && !DURATION.test(value));
   // Beside a client's key, `column` names that key's column, so a guard's column was dropped.
   const hasClientKey = new Map(pairs).get("key") === "caller";
-  return {
-    words,
-    pairs: pairs.filter(
-      ([name], at) => !hasClientKey || name !== "column" || pairs[at - 1]?.[0] !== "guard",
-    ),
-  };
-});
+  return hasBadTime ? undefined : pairs.filter(([name], at) => !hasClientKey || name !== "column" || pairs[at - 1]?.[0] !== "guard");
+}
 
 function withoutSynonyms({ from, to, text }: Call): string {
   if (from.capacity.role === "store") return text.replace(CDC, "relay");

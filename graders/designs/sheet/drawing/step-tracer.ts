@@ -89,7 +89,7 @@ export class StepTracer extends CallChain<Hop> {
         hop.verb === "write" &&
         hop.from === from &&
         hop.to === to &&
-        hop.line > block.line &&
+        hop.line >= block.line &&
         hop.line < line,
     );
   }

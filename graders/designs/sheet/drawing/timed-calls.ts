@@ -62,12 +62,10 @@ function addTransactions(calls: Call[], labeled: readonly LabeledCall[]): void {
   let begin: Call | undefined;
   for (const [at, call] of calls.entries()) {
     const { transaction } = labeled[at] as LabeledCall;
-    if (transaction !== undefined) begin = transaction === "begin" ? call : undefined;
-    else if (begin?.from === call.from && begin.to === call.to)
-      calls[at] = {
-        ...call,
-        frames: [...call.frames, frameAt(begin.line, "critical", "transaction")],
-      };
+    if (transaction === "begin") begin = call;
+    if (begin?.from === call.from && begin.to === call.to)
+      calls[at] = { ...call, frames: [...call.frames, frameAt(begin.line, "critical", "transaction")] };
+    if (transaction === "commit") begin = undefined;
   }
 }
 

@@ -1,10 +1,11 @@
 import { includesName } from "../../text/names.ts";
-import { isTiming } from "../phrases/timing-phrases.ts";
+import { takeClauses } from "../phrases/take-clauses.ts";
+import { isTiming, TIMING } from "../phrases/timing-phrases.ts";
 import { type Pairs, splitAtBrackets } from "./brackets.ts";
 import { type PrintedPart, printPart, printStep, withComment } from "./print-step.ts";
 import { dataNamed } from "./find-data.ts";
-import type { ReadPart, Reading, Surroundings } from "./reading.ts";
-import { splitLabel } from "./split-label.ts";
+import type { Doubt, ReadPart, Reading, Surroundings } from "./reading.ts";
+import { splitLabel, type WrittenStatement } from "./split-label.ts";
 import { type Token, tokenize } from "./tokenize.ts";
 import { isAccess } from "./verb-table.ts";
 import { CONDITIONS, LOGIC, NEGATING, STORAGE_TECHNIQUES, TECHNIQUES } from "./word-lists.ts";
@@ -29,69 +30,65 @@ export interface OfferedReading {
   readonly labels: readonly string[];
 }
 
+/** A part, and its words that are still in doubt. */
+interface OpenPart extends PrintedPart {
+  readonly openWords: string;
+}
+
 /** The label that a change makes of a doubtful label. The words of later doubts stay in it, and are asked about next. */
-export function applyChange(
-  change: Change,
-  label: string,
-  reading: Reading,
-  around: Surroundings,
-): OfferedReading {
-  const { meaning, operation, further, pairs = [], isSplit = false } = change;
-  const [doubt, ...later] = reading.doubts;
-  const at = doubt?.part ?? 0;
-  const written = splitLabel(label);
-  const comment = withoutBrackets(
-    label,
-    written.statements.filter((it) => it.pairs !== undefined).length,
-  );
-  if (operation?.verb === "" && reading.parts.length === 1)
-    return { answer: "", meaning, labels: [withComment("[]", comment)] };
+export function applyChange(change: Change, label: string, reading: Reading, around: Surroundings): OfferedReading {
+  const { meaning, operation, pairs = [], isSplit = false } = change;
+  const { statements } = splitLabel(label);
+  const comment = withoutBrackets(label, statements.filter((it) => it.pairs !== undefined).length);
+  const parts = changedParts(change, reading, statements, around);
+  if (parts.length === 0 && operation?.verb === "") return { answer: "", meaning, labels: [withComment("[]", comment)] };
 
   const timing = new Map([...reading.timing, ...pairs.filter(([name]) => isTiming(name))]);
-  const parts: (PrintedPart & { readonly open: string })[] = [];
-  for (const [index, part] of reading.parts.entries()) {
-    const { verb, data } = (index === at && operation) || part;
-    const attributes = new Map([
-      ...part.attributes,
-      ...(index === at ? pairs.filter(([name]) => !isTiming(name)) : []),
-    ]);
-    if (verb !== part.verb && part.verb !== "") attributes.delete("mode");
-    const own = later.filter(
-      (it) =>
-        it.part === index &&
-        !(index === at && it.about === "words" && operation && isOnlyName(it.words, data)),
-    );
-    const isUnread = own.some(({ about }) => about === "operation" || about === "data");
-    const open = own
-      .filter(({ about }) => about === "words" || about === "condition")
-      .map(({ words }) => words);
-    const isNewData = isAccess(verb) && dataNamed(around, data) === undefined;
-    if (isUnread)
-      parts.push({
-        verb: "",
-        data: "",
-        attributes: new Map(written.statements[part.index]?.pairs),
-        open: written.statements[part.index]?.words ?? "",
-      });
-    else if (verb !== "" || index === 0)
-      parts.push({ verb, data, attributes, isNewData, open: open.join(", ") });
-    if (index === at && further) parts.push({ ...further, attributes: new Map(), open: "" });
-  }
   const steps = isSplit ? parts.map((part) => [part]) : [parts];
-  const answer = steps.map((it) => printStep({ parts: it, timing })).join(", then ");
-  const keepsJoint = later.some(({ about }) => about === "transaction") && !isSplit;
-  const labels = steps.map((step, index) => {
-    const when = printStep({
-      parts: [{ verb: "", data: "", attributes: new Map() }],
-      timing,
-    }).replace("[]", "");
-    const texts = step.map((part, n) =>
-      printPart(part, [n === 0 ? when : "", part.open].filter(Boolean).join(", ")),
-    );
-    const words = texts.join(keepsJoint && texts.every((it) => !it.endsWith("]")) ? "; " : " + ");
-    return index > 0 ? words : withComment(words, comment);
+  const isJointOpen = !isSplit && reading.doubts.slice(1).some(({ about }) => about === "transaction");
+  const [first = "", ...others] = steps.map((step) => printWithOpenWords(step, timing, isJointOpen));
+  const answer = steps.map((step) => printStep({ parts: step, timing })).join(", then ");
+  return { answer: answer === "[]" ? "" : answer, meaning, labels: [withComment(first, comment), ...others] };
+}
+
+/** The reading's parts, with the change made in the part that has the first doubt. A plain call is no part. */
+function changedParts({ operation, further, pairs = [] }: Change, { parts, doubts: [first, ...later] }: Reading, statements: readonly WrittenStatement[], around: Surroundings): OpenPart[] {
+  const changed: OpenPart[] = [];
+  for (const [at, part] of parts.entries()) {
+    const doubts = later.filter((it) => it.part === at);
+    if (at !== first?.part) {
+      changed.push(unchangedPart(part, doubts, statements[part.index], around));
+      continue;
+    }
+    const { verb, data } = operation ?? part;
+    const attributes = new Map([...part.attributes, ...pairs.filter(([name]) => !isTiming(name))]);
+    if (verb !== part.verb && part.verb !== "") attributes.delete("mode");
+    const left = doubts.filter((it) => operation === undefined || it.about !== "words" || !isOnlyName(it.words, data));
+    if (operation?.verb !== "") changed.push(openPart({ verb, data, attributes }, left, around));
+    if (further !== undefined) changed.push(openPart({ ...further, attributes: new Map() }, [], around));
+  }
+  return changed;
+}
+
+/** A part whose operation or data is still open stays as it was written. */
+function unchangedPart(part: ReadPart, doubts: readonly Doubt[], written: WrittenStatement | undefined, around: Surroundings): OpenPart {
+  if (doubts.every(({ about }) => about !== "operation" && about !== "data")) return openPart(part, doubts, around);
+  return { verb: "", data: "", attributes: new Map(written?.pairs), openWords: written?.words ?? "" };
+}
+
+function openPart(part: PrintedPart, doubts: readonly Doubt[], around: Surroundings): OpenPart {
+  const words = doubts.filter(({ about }) => about !== "transaction").map((it) => it.words);
+  const isNewData = isAccess(part.verb) && dataNamed(around, part.data) === undefined;
+  return { ...part, isNewData, openWords: words.join(", ") };
+}
+
+function printWithOpenWords(parts: readonly OpenPart[], timing: ReadonlyMap<string, string>, isJointOpen: boolean): string {
+  const texts = parts.map((part, at) => {
+    const clauses = at === 0 ? takeClauses(new Map(timing), TIMING) : [];
+    return printPart(part, [...clauses, part.openWords].filter(Boolean).join(", "));
   });
-  return { answer: answer === "[]" ? "" : answer, meaning, labels };
+  // After brackets, only `+` starts a further statement.
+  return texts.join(isJointOpen && texts.every((it) => !it.endsWith("]")) ? "; " : " + ");
 }
 
 /** A label's words without its first pairs of brackets, whose attributes the new label states. */
@@ -109,6 +106,6 @@ function isOnlyName(words: string, data: string): boolean {
     ![CONDITIONS, LOGIC, NEGATING, STORAGE_TECHNIQUES, TECHNIQUES].some((it) => it.has(stem));
   return tokens.every(
     (it) =>
-      it.kind !== "duration" && it.kind !== "operator" && it.stem !== "wher" && isAboutData(it),
+      it.kind !== "duration" && it.kind !== "operator" && it.text.toLowerCase() !== "where" && isAboutData(it),
   );
 }

@@ -1,9 +1,9 @@
-import { nameWords } from "../../text/names.ts";
-import { mentionedData } from "./find-data.ts";
+import { findName, nameWords } from "../../text/names.ts";
+import { dataNamed, mentionedData } from "./find-data.ts";
 import type { Surroundings } from "./reading.ts";
 import type { Span, Statement } from "./statement.ts";
 import { stemFor, type Token } from "./tokenize.ts";
-import { isAccess, VERBS } from "./verb-table.ts";
+import { isAccess, verbOf } from "./verb-table.ts";
 import {
   CACHING,
   CONDITIONS,
@@ -15,7 +15,7 @@ import {
 } from "./word-lists.ts";
 
 /** Words that put a further action after a statement. */
-const BEFORE_SECOND_VERB = new Set(["and", "then", "&", ",", ";", "or", "→", "->", "(", "to"]);
+const BEFORE_SECOND_VERB = "and then & , ; or → -> ( to";
 const DATA_OPERATIONS = new Set(["read", "write", "delete", "send", "deliver", "ack"]);
 
 /**
@@ -34,40 +34,42 @@ export function findDoubts(
       : [];
   const isSecondTable = (at: number): boolean =>
     tables.some(({ start }) => start === at && statement.tokens[at]?.depth === 0);
+  // In "remove the holder from seats", the row stays.
+  const isDeletedColumn = (at: number): boolean => verb === "delete" && at === statement.headAt + 1 && findName(dataNamed(around, data)?.columns ?? [], statement.tokens[at]?.text ?? "") !== undefined;
   for (const at of statement.openIn()) {
     if (!statement.isOpen(at)) continue;
     const matters =
       verb === "reply"
         ? isAboutCaching(statement, at)
-        : couldMatter(statement, at, verb, around) || isSecondTable(at);
+        : couldMatter(statement, at, verb, around) || isSecondTable(at) || isDeletedColumn(at);
     if (matters) statement.doubt("words", openRunAround(statement, at));
   }
 }
 
-function couldMatter(
-  statement: Statement,
-  at: number,
-  verb: string,
-  { kind: arrow }: Surroundings,
-): boolean {
+function couldMatter(statement: Statement, at: number, verb: string, { kind: arrow }: Surroundings): boolean {
   const { kind, stem, text, depth } = statement.tokens[at] as Token;
   // In "publish to the retry topic", the word only names the queue.
-  if (arrow === "queue" && kind === "word" && ["to", "into"].includes(statement.stemAt(at - 1)))
-    return false;
+  if (arrow === "queue" && kind === "word" && statement.is(at - 1, "to into")) return false;
   // "the last 5 minutes" says which data is meant.
-  if (kind === "duration") return !["last", "past"].includes(statement.stemAt(at - 1));
+  if (kind === "duration") return !statement.is(at - 1, "last past");
   if (TECHNIQUES.has(stem) || CONDITIONS.has(stem)) return true;
+  // A queue's setting, such as `DelaySeconds=60` or `enable.auto.commit=true`.
+  if ((arrow === "queue" || arrow === "delivery") && text === "=" && depth === 0) return true;
+  if (arrow === "delivery") return statement.is(at, "ack commit once each");
   // The label of a call to a server is its name, so "not" and "after" are part of that name.
-  if (["server", "client", "delivery", "self"].includes(arrow) && !isAccess(verb))
-    return (
-      isAboutCaching(statement, at) || (arrow === "delivery" && ["ack", "commit"].includes(stem))
-    );
+  if (["server", "client", "self"].includes(arrow) && !isAccess(verb)) return isAboutCaching(statement, at);
   if (NEGATING.has(stem) || LOGIC.has(stem)) return true;
   if (verb === "call") return false;
-  if (verb === "write" && mayBeStatus(statement, at)) return true;
-  if (STORAGE_TECHNIQUES.has(stem) || stem === "wher") return true;
+  if (STORAGE_TECHNIQUES.has(stem) || statement.is(at, "where")) return true;
   if (kind === "operator") return isAccess(verb) && depth === 0 && text !== "=";
-  return kind === "word" && isSecondVerb(statement, at, verb);
+  if (kind !== "word") return false;
+  return (verb === "write" && mayBeStatus(statement, at)) || isSecondVerb(statement, at, verb) || (isAccess(verb) && isJoinedToData(statement, at));
+}
+
+/** In "write orders and payments" or "read seats and reserve one", an unknown word may be a further table or action. */
+function isJoinedToData(statement: Statement, at: number): boolean {
+  const follows = statement.is(at - 1, "and &") && (!statement.isOpen(at - 2) || statement.is(at - 2, "("));
+  return follows && !CONTAINERS.has(statement.stemAt(at));
 }
 
 /** In "mark it as sent", "update the order to FAILED" and "insert order (NEW)", a word may be the row's new status. */
@@ -77,32 +79,21 @@ function mayBeStatus(statement: Statement, at: number): boolean {
     return false;
   const before = statement.stemAt(at - 1);
   const isMarked =
-    statement.tokens.some((it) => it.stem === "mark") && statement.tokens[at]?.depth === 0;
+    statement.is(statement.headAt, "mark") && statement.tokens[at]?.depth === 0;
   return isMarked || (/^\p{Lu}{3,}$/u.test(text) && ["to", "as", "(", "→", "->"].includes(before));
 }
 
 /** A verb of another operation, where it can be one: after a joint, directly after the first verb, or inside `getAndDelete`. */
 function isSecondVerb(statement: Statement, at: number, verb: string): boolean {
-  const { text, stem, followsArticle } = statement.tokens[at] as Token;
+  const { text, followsArticle } = statement.tokens[at] as Token;
   const isOther = (word: string): boolean => {
-    const means = VERBS.get(word)?.means ?? "";
-    return (
-      means !== verb &&
-      DATA_OPERATIONS.has(means) &&
-      !CONTAINERS.has(word) &&
-      (isAccess(verb) || !isAccess(means) || at > 0)
-    );
+    const means = verbOf({ text: word })?.means ?? "";
+    return means !== verb && DATA_OPERATIONS.has(means) && !CONTAINERS.has(stemFor(word));
   };
   const words = nameWords(text);
-  if (words.includes("and")) return words.some((word) => isOther(stemFor(word)));
-  const before = statement.stemAt(at - 1);
-  const followsVerb = isAccess(verb) && VERBS.has(before) && !statement.isOpen(at - 1);
-  return (
-    !followsArticle &&
-    isOther(stem) &&
-    (BEFORE_SECOND_VERB.has(before) || followsVerb) &&
-    !(stem === "queu" && verb === "send")
-  );
+  if (words.includes("and")) return words.some(isOther);
+  const followsVerb = isAccess(verb) && at === statement.headAt + 1;
+  return !followsArticle && isOther(text) && (statement.is(at - 1, BEFORE_SECOND_VERB) || followsVerb);
 }
 
 /** Whether a word about caching has a time beside it, or names the browser. */

@@ -11,6 +11,8 @@ export interface PhraseMatch {
   readonly end: number;
   /** The phrase's attributes, with the value of its slot. */
   readonly pairs: Phrase["pairs"];
+  /** Whether its last word is a column or a bare number, which further words could continue. */
+  readonly endsInSlot: boolean;
 }
 
 /** One token of a pattern: any of some stems, or a slot. */
@@ -52,7 +54,8 @@ export function phraseAt(
     const found = match(elements, tokens, at);
     if (found === undefined || found.end <= (best?.end ?? at)) continue;
     const filled = pairs.map(([name, value]) => [name, value.replace(SLOT, found.value)] as const);
-    best = { end: found.end, pairs: filled };
+    const endsInSlot = ["column", "id", "number"].includes(elements.at(-1)?.slot ?? "") && pairs.length > 0;
+    best = { end: found.end, pairs: filled, endsInSlot };
   }
   return best;
 }
@@ -134,7 +137,7 @@ function fillSlot(
 
 function countIn({ kind, text }: Token, slot: string): string | undefined {
   const isPercent = text.endsWith("%");
-  if (kind !== "number" || isPercent !== (slot === "percent")) return undefined;
+  if (kind !== "number" || text.startsWith("-") || isPercent !== (slot === "percent")) return undefined;
   return isPercent || !text.includes(".") ? text.replaceAll(",", "") : undefined;
 }
 

@@ -8,12 +8,13 @@ import { TIMING } from "../phrases/timing-phrases.ts";
 import { conditionValue } from "./brackets.ts";
 import { type Change, type OfferedReading, applyChange } from "./change-reading.ts";
 import { dataNamed } from "./find-data.ts";
+import { isKeyName, isStatusName } from "./read-comparisons.ts";
 import { readLabel } from "./read-label.ts";
 import type { Doubt, ReadPart, Reading, Surroundings } from "./reading.ts";
-import { stemFor, type Token, tokenize } from "./tokenize.ts";
+import { type Token, tokenize } from "./tokenize.ts";
 import { usualSurroundings } from "./usual-surroundings.ts";
-import { isAccess, VERBS } from "./verb-table.ts";
-import { CONTAINERS, FUNCTION_WORDS, MISSING, NEGATING, STATUS_COLUMNS } from "./word-lists.ts";
+import { isAccess, verbOf } from "./verb-table.ts";
+import { CONTAINERS, FUNCTION_WORDS, MISSING, NEGATING } from "./word-lists.ts";
 
 const MAX_PHRASES = 8;
 const OFFERED_PHRASES = [...PHRASES, ...TIMING];
@@ -105,11 +106,10 @@ function operations({ words }: Doubt, { verb: stated }: ReadPart, around: Surrou
 function dataToOffer(words: string, around: Surroundings): string[] {
   const known = around.data.filter(({ isSynonym }) => isSynonym !== true);
   const tokens = tokenize(words);
-  const isNoun = ({ kind, stem, depth }: Token): boolean =>
-    kind === "word" &&
-    depth === 0 &&
-    ![CONTAINERS, FUNCTION_WORDS, NEGATING, VERBS].some((it) => it.has(stem));
-  const nouns = tokens.filter(isNoun).map(({ text }) => dataName(text.toLowerCase()));
+  const isNoun = (token: Token): boolean =>
+    token.kind === "word" && token.depth === 0 && verbOf(token) === undefined && ![CONTAINERS, FUNCTION_WORDS, NEGATING].some((it) => it.has(token.stem));
+  const prefixes = tokens.filter(({ kind }) => kind === "key").map(({ text }) => text.replace(/:.*/, ""));
+  const nouns = [...tokens.filter(isNoun).map(({ text }) => text), ...prefixes].map((it) => dataName(it.toLowerCase()));
   const names = [
     ...around.data.filter(({ name }) => includesName(words, name)).map(({ name }) => name),
     ...known
@@ -127,7 +127,8 @@ function dataToOffer(words: string, around: Surroundings): string[] {
 }
 
 function conditions(doubt: Doubt, part: ReadPart, around: Surroundings): Change[] {
-  const text = conditionValue(doubt.words.replace(/^(?:only )?if /i, ""));
+  const own = conditionValue(doubt.words.replace(/^(?:only )?if /i, ""));
+  const text = [part.attributes.get("if"), own].filter(Boolean).join(" and ");
   const changes = phrases(doubt, part, around).filter(
     ({ pairs = [] }) => new Map(pairs).get("guard") !== "state",
   );
@@ -137,7 +138,8 @@ function conditions(doubt: Doubt, part: ReadPart, around: Surroundings): Change[
       meaning: "only if the cache did not have the data",
     });
   if (part.verb === "write" || part.verb === "delete") {
-    const column = dataNamed(around, part.data)?.columns.find((it) => includesName(text, it));
+    changes.unshift(...equalities(doubt, part));
+    const column = dataNamed(around, part.data)?.columns.find((it) => includesName(own, it));
     const guard = Object.entries({
       guard: "state",
       ...(column !== undefined && { column }),
@@ -157,6 +159,21 @@ function conditions(doubt: Doubt, part: ReadPart, around: Surroundings): Change[
   ];
 }
 
+/** In "as long as state is free", the comparison may be a condition or a new value. */
+function equalities({ words }: Doubt, { verb, attributes }: ReadPart): Change[] {
+  for (const { start } of tokenize(words)) {
+    const { parts, doubts } = readLabel(`write rows where ${words.slice(start)}`, usualSurroundings("write"));
+    const values = readColumnValues(parts[0]?.attributes.get("where"));
+    if (values.length === 0 || doubts.length > 0) continue;
+    const added = (name: string, meaning: string): Change => ({
+      pairs: [[name, storeColumnValues([...readColumnValues(attributes.get(name)), ...values])]],
+      meaning,
+    });
+    return [added("where", "a condition on the row"), ...(verb === "write" ? [added("set", "a new value")] : [])];
+  }
+  return [];
+}
+
 /** The last of a write's doubted words as the row's new status, if it is in capitals or a past participle. */
 function statuses(
   { words }: Doubt,
@@ -168,14 +185,14 @@ function statuses(
     /^(?:\p{Lu}{3,}|\p{L}+ed)$/u.test(value) || /\bas \p{L}+$/u.test(words) || value === "sent";
   if (verb !== "write" || !looksLikeStatus) return [];
   const column =
-    dataNamed(around, data)?.columns.find((it) => STATUS_COLUMNS.has(stemFor(it))) ?? "status";
+    dataNamed(around, data)?.columns.find(isStatusName) ?? "status";
   const values = [...readColumnValues(attributes.get("set")), { column, value }];
   return [{ pairs: [["set", storeColumnValues(values)]], meaning: "the row's new status" }];
 }
 
 /** In "don't write the link", the negation may cancel the whole operation. */
 function noStep({ words }: Doubt, { verb }: ReadPart): Change[] {
-  const isNegated = tokenize(words).some(({ stem }) => ["not", "never", "skip"].includes(stem));
+  const isNegated = ["not", "never", "skip"].includes(tokenize(words).at(-1)?.stem ?? "");
   return isNegated && verb !== ""
     ? [{ operation: { verb: "", data: "" }, meaning: MEANINGS[""] ?? "" }]
     : [];
@@ -185,13 +202,13 @@ function noStep({ words }: Doubt, { verb }: ReadPart): Change[] {
 function furtherParts({ words }: Doubt, part: ReadPart, around: Surroundings): Change[] {
   if (!isAccess(part.verb)) return [];
   const said = tokenize(words.replace(/(?<=\p{Ll})(?=\p{Lu})/gu, " ")).map(
-    ({ stem }) => VERBS.get(stem)?.means,
+    (it) => verbOf(it)?.means,
   );
-  const otherVerb = around.operations.find(
-    (it) => isAccess(it) && it !== part.verb && said.includes(it),
-  );
+  const otherVerb = around.operations.find((it) => isAccess(it) && it !== part.verb && said.includes(it));
+  const [, joined] = /^\(?(?:and|&) (\p{L}\w*)$/u.exec(words) ?? [];
   const names = [...around.data.map(({ name }) => name), "outbox"];
   const otherData = names.filter((name) => name !== part.data && includesName(words, name));
+  if (otherData.length === 0 && otherVerb === undefined && joined !== undefined) otherData.push(joined);
   const changes: Change[] = [];
   for (const data of otherData.length > 0 || otherVerb === undefined ? otherData : [part.data]) {
     const operation = { verb: otherVerb ?? part.verb, data };
@@ -203,6 +220,7 @@ function furtherParts({ words }: Doubt, part: ReadPart, around: Surroundings): C
       changes.push({ further: operation, isSplit: true, meaning: "both, as separate steps" });
     changes.push({ operation, meaning: "only this" });
   }
+  if (part.verb === "delete") changes.push({ operation: { verb: "write", data: part.data }, meaning: "changes the row, and keeps it" });
   return changes;
 }
 
@@ -214,9 +232,9 @@ function phrases(
 ): Change[] {
   const verb = stated || (around.kind === "delivery" ? "deliver" : "call");
   const tokens = tokenize(words);
-  if (tokens.every(({ stem }) => NEGATING.has(stem))) return [];
+  if (tokens.every(({ stem }) => NEGATING.has(stem)) || /!=|<>/.test(words)) return [];
   const searched = tokens.map(({ text }) => text).join(" ");
-  const columns = dataNamed(around, data)?.columns ?? [];
+  const columns = (dataNamed(around, data)?.columns ?? []).filter((it) => !isKeyName(it) || /key|idempot|dedup/i.test(words));
   const found = findPhrases(searched, { verb, data: "" }, columns, OFFERED_PHRASES);
   const clauses = found.flatMap(({ clause }) => withAmounts(clause, tokens));
   const isNegated = tokens.some(({ stem }) => NEGATING.has(stem));

@@ -1,7 +1,7 @@
 import { type ColumnValue, UNKNOWN_VALUE } from "../../task/column-values.ts";
 import { findName, lastWord } from "../../text/names.ts";
 import type { Span, Statement } from "./statement.ts";
-import { FUNCTION_WORDS, NEGATING, STATUS_COLUMNS } from "./word-lists.ts";
+import { FUNCTION_WORDS, NEGATING } from "./word-lists.ts";
 
 /** `status = 'free'`, `qty > 0`, or `qty = qty - 1`, whose operator is `+=`. */
 export interface Comparison extends Span, ColumnValue {
@@ -14,7 +14,7 @@ export interface ComparisonList extends Span {
   readonly hasOr: boolean;
 }
 
-const WORD_OPERATORS = new Set(["is", "in", "lik", "between"]);
+const WORD_OPERATORS = "is in like between";
 const CONSTANTS = new Set(["null", "true", "false"]);
 const QUOTED = String.raw`'[^']*'|"[^"]*"`;
 const LIST = String.raw`\((?:[^()]|\([^()]*\))*\)`;
@@ -32,7 +32,7 @@ export function comparisonsAt(
 ): ComparisonList | undefined {
   const comparisons: Comparison[] = [];
   let [end, hasOr] = [start, false];
-  for (let at = start; ; at = end + 1) {
+  for (let at = start; ; at = end + (statement.is(end + 1, "&") ? 2 : 1)) {
     const opens = statement.stemAt(at) === "(" ? 1 : 0;
     const comparison = comparisonAt(statement, at + opens, columns);
     if (comparison === undefined) break;
@@ -42,7 +42,7 @@ export function comparisonsAt(
     const closes =
       statement.stemAt(comparison.end) === ")" && statement.tokens[comparison.end]?.depth === depth;
     end = comparison.end + Number(closes);
-    if (![",", "and", "or"].includes(statement.stemAt(end))) break;
+    if (!statement.is(end, ", and or &")) break;
   }
   return comparisons.length === 0 ? undefined : { comparisons, hasOr, start, end };
 }
@@ -52,6 +52,10 @@ export function isKeyName(column: string): boolean {
   return ["id", "key", "sku", "code"].includes(lastWord(column));
 }
 
+export function isStatusName(column: string): boolean {
+  return ["status", "state"].includes(lastWord(column));
+}
+
 function comparisonAt(
   statement: Statement,
   start: number,
@@ -59,11 +63,11 @@ function comparisonAt(
 ): Comparison | undefined {
   const { tokens, text } = statement;
   const left = tokens[start];
-  if (left?.kind !== "word" || !statement.isOpen(start) || NEGATING.has(left.stem))
+  const isQuoted = text[(left?.start ?? 0) - 1] === "'";
+  if (left?.kind !== "word" || isQuoted || !statement.isOpen(start) || NEGATING.has(left.stem))
     return undefined;
   const column = left.text.split(".").at(-1) ?? "";
-  const isStatus =
-    STATUS_COLUMNS.has(lastWord(column).replace(/e$/, "")) || /status$/i.test(column);
+  const isStatus = isStatusName(column);
   const sign = operatorAt(
     statement,
     start + 1,
@@ -103,14 +107,14 @@ function operatorAt(
   const words = ["not", "still"];
   let end = at + Number(statement.stemAt(at) === "not");
   const word = statement.stemAt(end);
-  if (!WORD_OPERATORS.has(word)) return undefined;
+  if (!statement.is(end, WORD_OPERATORS)) return undefined;
   end += words.includes(statement.stemAt(end + 1)) ? 2 : 1;
   const isNegated = statement.tokens.slice(at, end).some(({ stem }) => stem === "not");
   if (word === "is")
     return isKnownColumn || statement.stemAt(end) === "null"
       ? { operator: isNegated ? "!=" : "=", end }
       : undefined;
-  return word !== "in" || statement.stemAt(end) === "(" ? { operator: word, end } : undefined;
+  return word !== "in" || statement.stemAt(end) === "(" ? { operator: isNegated ? `not ${word}` : word, end } : undefined;
 }
 
 /** A bare word is a constant only for a status, or in capitals. Elsewhere it may be a variable, as in `owner = me`. */
@@ -119,7 +123,7 @@ export function constantIn(term: string, isStatus: boolean): string {
   const word = isQuoted ? term.slice(1, -1).trim().replaceAll(" ", "_") : term;
   if (!/^[\p{L}\p{M}\p{N}_.-]+$/u.test(word) || /^\.+$/.test(word)) return UNKNOWN_VALUE;
   if (!isQuoted && CONSTANTS.has(word.toLowerCase())) return word.toLowerCase();
-  const isVariable = /^(?:new|old|expected|current)_?\w*(?:status|state|timestamp)$/i.test(word);
+  const isVariable = /\.\p{L}/u.test(word) || /^(?:new|old|expected|current)_?\w*(?:status|state|timestamp)$/i.test(word);
   const isConstant =
     isQuoted ||
     /^-?[\d.]+$/.test(word) ||

@@ -1,4 +1,5 @@
 import { conditionValue } from "./brackets.ts";
+import type { Clause } from "./clause.ts";
 import { phraseAt } from "./match-phrase.ts";
 import type { Span, Statement } from "./statement.ts";
 import { ASKING, CONDITIONS, FAILING, MISSING, NEGATING } from "./word-lists.ts";
@@ -18,49 +19,46 @@ export function readOpeningCondition(statement: Statement): void {
   statement.read(end);
 }
 
-/** Reads a condition that follows the operation, to the end of its clause. Returns whether one starts at the token. */
-export function readLaterCondition(statement: Statement, at: number, operation: string): boolean {
-  const first = at + Number(statement.stemAt(at) === "only");
-  if (!CONDITIONS.has(statement.stemAt(first))) return false;
+/** The condition in words that starts at a token, and runs to the end of its clause or its quotes. */
+export function conditionAt(statement: Statement, start: number, operation: string): Clause | undefined {
+  const keyword = start + Number(statement.is(start, "only"));
+  if (!CONDITIONS.has(statement.stemAt(keyword))) return undefined;
   // In "check if the seat is free", the step asks the question, and does not depend on its answer.
-  if (ASKING.has(statement.stemAt(at - 1))) {
-    statement.ignore(at);
-    return false;
+  if (ASKING.has(statement.stemAt(start - 1))) {
+    statement.ignore(start);
+    return undefined;
   }
-  const quoteStart = (statement.tokens[first]?.end ?? 0) + 1;
-  const [quoted, words = ""] = /^"([^"]+)"/.exec(statement.text.slice(quoteStart)) ?? [];
-  if (quoted !== undefined && statement.stemAt(first) === "if") {
-    const end =
-      statement.tokens.findLastIndex(({ start }) => start < quoteStart + quoted.length) + 1;
-    statement.state([["if", conditionValue(words)]], { start: at, end });
-    return true;
-  }
-  const span = { start: at, end: statement.clauseAround(at).end };
-  if (span.end === first + 1) return false;
-  // At a write, the condition may be the write's own, which guards against a race, or an earlier check, which does not.
-  const mayBeGuard =
-    (operation === "write" || operation === "delete") && !isFailure(statement, span);
-  if (mayBeGuard || swallowsOperation(statement, span)) statement.doubt("condition", span);
-  else readBranch(statement, span);
-  return true;
+  const quoted = quotedConditionAt(statement, start, keyword);
+  const span = { start, end: statement.clauseAround(start).end };
+  if (quoted !== undefined || span.end === keyword + 1) return quoted;
+  const isAfterFailure = isFailure(statement, span);
+  // A write's own condition guards against a race, and an earlier check does not. The words do not tell which it is.
+  const mayBeGuard = (operation === "write" || operation === "delete") && !isAfterFailure;
+  // Without a comma, nothing tells where a condition ends that stands before the operation.
+  const holdsOperation = !statement.isAllOpen(span);
+  const apply = (): void => (mayBeGuard || holdsOperation ? statement.doubt("condition", span) : readBranch(statement, span));
+  return isAfterFailure ? { ...span, kind: "timing", names: ["branch"], apply } : { ...span, kind: "phrase", apply };
 }
 
-/** Without a comma, nothing tells where an opening condition ends. */
-function swallowsOperation(statement: Statement, span: Span): boolean {
-  return !statement.isAllOpen(span);
+/** `if "stock > 0"` is kept as text, whatever the text says. */
+function quotedConditionAt(statement: Statement, start: number, keyword: number): Clause | undefined {
+  const quoteStart = (statement.tokens[keyword]?.end ?? 0) + 1;
+  const [quoted, words = ""] = /^"([^"]+)"/.exec(statement.text.slice(quoteStart)) ?? [];
+  if (quoted === undefined || !statement.is(keyword, "if")) return undefined;
+  const span = { start, end: statement.endOfText(quoteStart + quoted.length) };
+  return { ...span, kind: "phrase", apply: () => statement.addCondition(conditionValue(words), span) };
 }
 
 function readBranch(statement: Statement, span: Span): void {
-  const stems = stemsIn(statement, span);
   const words = statement.textOf(span).replace(/^(?:only )?if /i, "");
   if (isFailure(statement, span)) statement.state([["branch", "failure"]], span);
-  else if (stems.some((stem) => MISSING.has(stem))) statement.doubt("condition", span);
-  else statement.state([["if", conditionValue(words)]], span);
+  else if (stemsIn(statement, span).some((stem) => MISSING.has(stem))) statement.doubt("condition", span);
+  else statement.addCondition(conditionValue(words), span);
 }
 
 function isFailure(statement: Statement, span: Span): boolean {
   const stems = stemsIn(statement, span);
-  const isNegated = stems.some((stem) => stem === "unless" || NEGATING.has(stem));
+  const isNegated = stems.some((stem) => NEGATING.has(stem) || ["unless", "zero", "0"].includes(stem));
   return !isNegated && FAILING.has(stems.at(-1) ?? "");
 }
 

@@ -2,9 +2,9 @@ import { isTiming } from "../phrases/timing-phrases.ts";
 import { type ReadStatement, readStatement } from "./read-statement.ts";
 import type { ReadVerb } from "./read-verb.ts";
 import type { Doubt, ReadPart, Reading, Surroundings } from "./reading.ts";
-import { splitLabel, type WrittenStatement } from "./split-label.ts";
+import { splitLabel } from "./split-label.ts";
 import { GUARD_COLUMN } from "./statement.ts";
-import { isAccess, VERBS } from "./verb-table.ts";
+import { isAccess, verbOf } from "./verb-table.ts";
 
 /*
  * The grammar of a step's label. Articles, quotes, inflection and letter case do not matter.
@@ -27,130 +27,101 @@ import { isAccess, VERBS } from "./verb-table.ts";
 /** A spelling's attribute that says that all statements of the label are one transaction. */
 const IS_TRANSACTION = "isTransaction";
 
+const PLAIN_CALL: ReadPart = { verb: "", data: "", attributes: new Map(), index: 0, hasOwnVerb: false };
+
 /** Reads the label of a step. This is the only reader of steps: worksheets, the editor and interviews all use it. */
 export function readLabel(label: string, around: Surroundings): Reading {
   const { statements, comment } = splitLabel(label);
+  const all: ReadStatement[] = [];
+  for (const written of statements) all.push(readStatement(written, all.findLast(isStep)?.verb, around));
+
   const parts: ReadPart[] = [];
   const timing = new Map<string, string>();
   const doubts: Doubt[] = [];
   const ignored: string[] = [];
-  const read: ReadStatement[] = [];
-  let previous: ReadVerb | undefined;
-  for (const [index, written] of statements.entries()) {
-    const current = readStatement(written, previous, around);
-    const { statement, verb } = current;
-    read.push(current);
-    if (verb.operation === "begin" || verb.operation === "commit") continue;
-    const attributes = attributesOf(current, written, timing);
-    const last = parts.at(-1);
-    const isMoreOfLast = last !== undefined && continuesPart(last, verb, around);
-    if (isMoreOfLast)
-      parts[parts.length - 1] = {
-        ...last,
-        index,
-        attributes: new Map([...last.attributes, ...attributes]),
-      };
-    else parts.push(partOf(current, attributes, index));
-    const part = parts.length - 1;
-    const missing = isMoreOfLast ? undefined : missingIn(current, written, around, part);
-    // No delivery can also delete, so `deliver + delete clicks` needs an answer.
-    const namesOwnVerb = VERBS.get(statement.stemAt(0))?.form === "own" && verb.word === undefined;
-    if (isMoreOfLast && last.hasOwnVerb && namesOwnVerb)
-      doubts.push({ about: "words", words: written.words, part });
-    else if (missing !== undefined) doubts.push({ about: missing, words: current.leftover, part });
-    else ignored.push(...statement.ignoredRuns());
-    for (const doubt of statement.doubts)
-      doubts.push({ about: doubt.about, words: statement.textOf(doubt), part });
-    previous = isMoreOfLast ? previous : verb;
+  for (const [index, current] of all.entries()) {
+    if (!isStep(current)) continue;
+    const { statement } = current;
+    const own = partOf(current, index, timing);
+    const continued = continuesPart(parts.at(-1), current.verb, around) ? parts.pop() : undefined;
+    const part = parts.length;
+    parts.push(continued ? { ...continued, index, attributes: new Map([...continued.attributes, ...own.attributes]) } : own);
+    const gap = continued ? strayOperation(current, continued) : missingIn(current, around);
+    if (gap === undefined) ignored.push(...statement.ignoredRuns());
+    else doubts.push({ about: gap, words: current.leftover, part });
+    for (const doubt of statement.doubts) doubts.push({ about: doubt.about, words: statement.textOf(doubt), part });
   }
-  const [bound] = read.flatMap(({ verb: { operation } }) =>
-    operation === "begin" || operation === "commit" ? [operation] : [],
-  );
-  const joint = openJoint(statements, parts, read, bound !== undefined);
+  const joint = openJoint(all);
   if (joint !== undefined) doubts.push({ about: "transaction", words: joint, part: 0 });
+  const hasBrackets = statements.some(({ pairs = [] }) => pairs.length > 0);
   return {
-    parts:
-      parts.length > 0
-        ? parts
-        : [{ verb: "", data: "", attributes: new Map(), index: 0, hasOwnVerb: false }],
+    parts: parts.length > 0 ? parts : [PLAIN_CALL],
     timing,
-    transaction: parts.length === 0 ? bound : undefined,
-    isCachedByStatus:
-      read.some((it) => it.isCachedByStatus) &&
-      statements.every(({ pairs = [] }) => pairs.length === 0),
+    transaction: openTransaction(all),
+    isCachedByStatus: !hasBrackets && all.some((it) => it.isCachedByStatus),
     ignored,
     comment,
     doubts,
   };
 }
 
-/** A statement's attributes, with those in its brackets. Its timing goes to the label's `timing`. */
-function attributesOf(
-  { statement, isCachedByStatus }: ReadStatement,
-  { pairs = [] }: WrittenStatement,
-  timing: Map<string, string>,
-): Map<string, string> {
-  const attributes = new Map<string, string>();
-  for (const [name, value] of statement.attributes) {
-    if (name === GUARD_COLUMN) {
-      // Beside a client's key, `column` names that key's column.
-      if (statement.attributes.get("key") !== "caller") attributes.set("column", value);
-    } else if (name !== IS_TRANSACTION) (isTiming(name) ? timing : attributes).set(name, value);
-  }
-  if (isCachedByStatus && pairs.some(([name]) => name === "ttl")) attributes.delete("browser");
-  for (const [name, value] of pairs) attributes.set(name, value);
-  return attributes;
+function isStep({ verb: { operation } }: ReadStatement): boolean {
+  return operation !== "begin" && operation !== "commit";
 }
 
-function partOf(
-  { verb, data = "" }: ReadStatement,
-  attributes: ReadonlyMap<string, string>,
-  index: number,
-): ReadPart {
-  const operation =
-    verb.operation === "begin" || verb.operation === "commit" ? "" : (verb.operation ?? "");
+/** A statement's operation, with the attributes of its words and its brackets. Its timing goes to the label's `timing`. */
+function partOf(read: ReadStatement, index: number, timing: Map<string, string>): ReadPart {
+  const { written, statement, verb, data = "" } = read;
+  const { pairs = [] } = written;
+  const attributes = new Map<string, string>();
+  for (const [name, value] of statement.attributes) {
+    if (isTiming(name)) timing.set(name, value);
+    else if (name !== IS_TRANSACTION && name !== GUARD_COLUMN) attributes.set(name, value);
+    // Beside a client's key, `column` names that key's column.
+    if (name === GUARD_COLUMN && statement.attributes.get("key") !== "caller") attributes.set("column", value);
+  }
+  if (read.isCachedByStatus && pairs.some(([name]) => name === "ttl")) attributes.delete("browser");
+  for (const [name, value] of pairs) attributes.set(name, value);
+  const operation = (verb.operation ?? "") as ReadPart["verb"];
   return { verb: operation, data, attributes, index, hasOwnVerb: verb.word?.verb.form === "own" };
 }
 
 /** In `publish order + payment` and in a plain call, the words after a joint are more of the same label. */
-function continuesPart(
-  last: ReadPart,
-  { operation, word }: ReadVerb,
-  { kind }: Surroundings,
-): boolean {
-  if (isAccess(last.verb) || operation === "work") return false;
+function continuesPart(last: ReadPart | undefined, { operation, word }: ReadVerb, { kind }: Surroundings): boolean {
+  if (last === undefined || isAccess(last.verb) || operation === "work") return false;
   return word === undefined ? kind !== "store" || last.verb !== "" : operation === last.verb;
 }
 
+/** No delivery can also delete, so `deliver + delete clicks` needs an answer. */
+function strayOperation({ statement, verb }: ReadStatement, continued: ReadPart): "words" | undefined {
+  const namesOperation = verbOf(statement.tokens[0])?.form === "own" && verb.word === undefined;
+  return continued.hasOwnVerb && namesOperation && statement.doubts.length === 0 ? "words" : undefined;
+}
+
 /** What a statement has to name and does not. Brackets without words are a plain call. */
-function missingIn(
-  { verb, data }: ReadStatement,
-  { words, pairs }: WrittenStatement,
-  { kind, targetKind }: Surroundings,
-  part: number,
-): Doubt["about"] | undefined {
-  const isPlainCall =
-    words === "" &&
-    pairs !== undefined &&
-    part === 0 &&
-    (pairs.length === 0 || kind === "self" || targetKind === "cdn");
+function missingIn({ written, verb, data }: ReadStatement, { kind, targetKind }: Surroundings): Doubt["about"] | undefined {
+  const { words, pairs, joint } = written;
+  const takesAttributes = kind === "self" || targetKind === "cdn";
+  const isPlainCall = words === "" && joint === "" && pairs !== undefined && (pairs.length === 0 || takesAttributes);
   if (verb.operation === undefined) return isPlainCall ? undefined : "operation";
   return data === undefined ? "data" : undefined;
 }
 
-/** The joint between two writes, if nothing says whether they are one transaction. `+` says that they are. */
-function openJoint(
-  statements: readonly WrittenStatement[],
-  parts: readonly ReadPart[],
-  read: readonly ReadStatement[],
-  hasBegin: boolean,
-): string | undefined {
-  const isStated = read.some(
-    ({ statement: { attributes } }) =>
-      attributes.has(IS_TRANSACTION) || attributes.get("commit") === "together",
-  );
-  const writes = parts.filter(({ verb }) => verb === "write" || verb === "delete");
-  if (hasBegin || isStated || writes.length < 2) return undefined;
-  const between = statements.slice((writes[0]?.index ?? 0) + 1, (writes.at(-1)?.index ?? 0) + 1);
-  return between.find(({ joint }) => joint !== "+")?.joint;
+/** The `BEGIN` or `COMMIT` that the label has without its counterpart, so that the transaction spans several lines. */
+function openTransaction(all: readonly ReadStatement[]): Reading["transaction"] {
+  const [begins, commits] = ["begin", "commit"].map((it) => all.some(({ verb }) => verb.operation === it));
+  if (begins === commits) return undefined;
+  return begins ? "begin" : "commit";
+}
+
+/** The joint between two writes, unless `+`, `BEGIN` or a phrase says that they are one transaction. */
+function openJoint(all: readonly ReadStatement[]): string | undefined {
+  const isWrite = ({ verb }: ReadStatement): boolean => verb.operation === "write" || verb.operation === "delete";
+  const first = all.findIndex(isWrite);
+  const between = all.slice(first + 1, all.findLastIndex(isWrite) + 1);
+  const commit = between.find(({ verb }) => verb.operation === "commit");
+  if (commit !== undefined) return commit.written.words;
+  const hasBegun = all.slice(0, first).some(({ verb }) => verb.operation === "begin");
+  const isStated = all.some(({ statement: { attributes } }) => attributes.has(IS_TRANSACTION) || attributes.get("commit") === "together");
+  return hasBegun || isStated ? undefined : between.find(({ written }) => written.joint !== "+")?.written.joint;
 }

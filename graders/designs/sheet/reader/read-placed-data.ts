@@ -1,179 +1,162 @@
 import { DATA_NAME } from "../../text/data-name.ts";
-import { WRITE_VERBS } from "../phrases/phrase-table.ts";
 import { knownAs, mentionedData, type NamedData, TARGET_AFTER } from "./find-data.ts";
 import { phraseAt } from "./match-phrase.ts";
+import { isStatusName } from "./read-comparisons.ts";
 import type { ReadVerb } from "./read-verb.ts";
 import type { Surroundings } from "./reading.ts";
 import type { Span, Statement } from "./statement.ts";
 import { stemFor } from "./tokenize.ts";
 import { CONTAINERS, FUNCTION_WORDS, NEGATING } from "./word-lists.ts";
 
+/** A statement with a verb that reads, writes or deletes. */
+interface Access {
+  readonly statement: Statement;
+  readonly operation: string;
+  /** The position after the verb, which is 0 if the verb is that of the previous statement. */
+  readonly next: number;
+  readonly around: Surroundings;
+}
+
 const NAME = new RegExp(`^${DATA_NAME}`, "u");
+/** An alias in SQL, as in `FROM tweets t`, has at most this many letters. */
+const MAX_ALIAS_LETTERS = 2;
 
 /**
  * The data at a fixed place: after kata's own verb, in SQL, or in a Redis key. Only there is an unknown name new data.
  * @param hasBrackets whether attributes in brackets follow, which mark `update rides` as kata's notation
  */
-export function readPlacedData(
-  statement: Statement,
-  verb: ReadVerb,
-  around: Surroundings,
-  hasBrackets: boolean,
-): string | undefined {
-  const found =
-    inKey(statement, verb) ??
-    inSql(statement, verb) ??
-    afterVerb(statement, verb, around, hasBrackets) ??
-    inIncrement(statement, around);
+export function readPlacedData(statement: Statement, { word, operation = "" }: ReadVerb, around: Surroundings, hasBrackets: boolean): string | undefined {
+  const access = { statement, operation, next: (word?.at ?? -1) + 1, around };
+  let found = inKey(access);
+  if (word === undefined) found ??= inIncrement(access) ?? wholeRest(access);
+  else if (word.verb.form === "command") found ??= afterCommand(access);
+  else if (word.verb.form === "own") found ??= inSql(access) ?? afterOwnVerb(access);
+  else found ??= inSql(access) ?? afterWriteVerb(access, hasBrackets);
   if (found === undefined) return undefined;
   statement.read(found.start, found.end);
-  const isExact = verb.word?.verb.form === "own" && found.start === verb.word.at + 1;
-  const keepsSpelling = isExact && statement.tokens[found.start]?.followsArticle === false;
-  return keepsSpelling && statement.tokens[found.start]?.kind !== "key"
-    ? found.name
-    : (knownAs(around, found.name) ?? found.name);
+  // In kata's own notation, a name keeps its spelling.
+  const first = statement.tokens[access.next];
+  const isExact = word?.verb.form === "own" && first?.followsArticle === false && first.text === found.name;
+  return isExact ? found.name : (knownAs(around, found.name) ?? found.name);
 }
 
-/** `link:{key}` and `user:{id}:feed` name links and feeds. */
-function inKey(statement: Statement, { word }: ReadVerb): NamedData | undefined {
-  const isSkipped = (at: number): boolean => ["(", "key", ":"].includes(statement.stemAt(at));
-  let start = (word?.at ?? -1) + 1;
-  while (isSkipped(start)) start += 1;
+/** `link:{key}` names links, and `user:{id}:feed` feeds. Of `lock:seat:12`, neither is certain if only `seats` is known. */
+function inKey({ statement, next, around }: Access): NamedData | undefined {
+  let start = next;
+  while (statement.is(start, "( key :")) start += 1;
   const token = statement.tokens[start];
   if (token?.kind !== "key") return undefined;
   const segments = token.text.split(/:+/);
-  const isName = (segment: string): boolean =>
-    /^\p{L}[\p{L}_-]*$/u.test(segment) &&
-    !/(?:Id|_id)$/.test(segment) &&
-    !CONTAINERS.has(stemFor(segment));
-  const firstParameter = segments.findIndex((it, at) => at > 0 && !/^\p{L}[\p{L}_]*$/u.test(it));
-  const afterParameter =
-    firstParameter < 0 ? undefined : segments.slice(firstParameter).findLast(isName);
-  return {
-    name: afterParameter ?? segments.find(isName) ?? segments[0] ?? "",
-    start,
-    end: start + 1,
-  };
+  const isName = (segment: string): boolean => /^\p{L}[\p{L}_-]*$/u.test(segment) && !/(?:Id|_id)$/.test(segment) && !CONTAINERS.has(stemFor(segment));
+  const parameterAt = segments.findIndex((it, at) => at > 0 && !/^\p{L}[\p{L}_]*$/u.test(it));
+  const suffix = parameterAt < 0 ? undefined : segments.slice(parameterAt).findLast(isName);
+  const [prefix = segments[0] ?? "", ...others] = segments.filter(isName);
+  const isKnown = (name: string): boolean => knownAs(around, name) !== undefined;
+  if (suffix === undefined && !isKnown(prefix) && others.some(isKnown)) return undefined;
+  return { name: suffix ?? prefix, start, end: start + 1 };
 }
 
 /** The name after `INSERT INTO`, `DELETE FROM` or `SELECT … FROM`, or between `UPDATE` and `SET` or `WHERE`. */
-function inSql(statement: Statement, { word }: ReadVerb): NamedData | undefined {
-  if (word === undefined) return undefined;
-  const [stem, next] = [statement.stemAt(word.at), word.at + 1];
-  if (stem === "updat") {
+function inSql(access: Access): NamedData | undefined {
+  const { statement, next } = access;
+  if (statement.is(next - 1, "update")) {
     const name = nameAt(statement, next);
-    return name &&
-      ["set", "wher"].includes(statement.stemAt(name.end)) &&
-      !/^stat(?:us|e)$/i.test(name.name)
-      ? name
-      : undefined;
+    return name && statement.is(name.end, "set where") && !isStatusName(name.name) ? name : undefined;
   }
-  const keyword =
-    stem === "select"
-      ? statement
-          .openIn()
-          .find((at) => statement.stemAt(at) === "from" && statement.tokens[at]?.depth === 0)
-      : ["insert into", "upsert into", "delet from"].includes(`${stem} ${statement.stemAt(next)}`)
-        ? next
-        : undefined;
+  const keyword = sqlKeywordAt(access);
   const name = keyword === undefined ? undefined : nameAt(statement, keyword + 1);
-  if (
-    keyword === undefined ||
-    name === undefined ||
-    (CONTAINERS.has(stemFor(name.name)) && name.name.at(-1) !== "s")
-  )
-    return undefined;
-  if (
-    isFollowedByNoun(statement, name, "read") &&
-    (statement.tokens[name.end]?.text.length ?? 0) > 2
-  )
-    return undefined;
+  if (keyword === undefined || name === undefined) return undefined;
+  const isGeneral = CONTAINERS.has(stemFor(name.name)) && !name.name.endsWith("s");
+  const hasAlias = (statement.tokens[name.end]?.text.length ?? 0) <= MAX_ALIAS_LETTERS;
+  if (isGeneral || (isFollowedByNoun(access, name) && !hasAlias)) return undefined;
   statement.ignore(next, keyword);
   return { ...name, start: keyword };
 }
 
-/** The name after `read`, `write`, `delete` or a Redis command. `update rides` counts only before a phrase or brackets. */
-function afterVerb(
-  statement: Statement,
-  { word, operation = "" }: ReadVerb,
-  around: Surroundings,
-  hasBrackets: boolean,
-): NamedData | undefined {
-  const hasPreposition =
-    word !== undefined && TARGET_AFTER[operation]?.includes(statement.stemAt(word.at + 1)) === true;
-  const start = (word?.at ?? -1) + 1;
-  const bare = nameAt(statement, start);
-  const isBare = bare !== undefined && statement.tokens[bare.end] === undefined;
-  const name = hasPreposition && !isBare ? nameAt(statement, start + 1) : bare;
+function sqlKeywordAt({ statement, next }: Access): number | undefined {
+  if (statement.is(next - 1, "select")) return statement.openIn().find((at) => statement.is(at, "from") && statement.tokens[at]?.depth === 0);
+  const isInsert = statement.is(next - 1, "insert upsert") && statement.is(next, "into");
+  const isDelete = statement.is(next - 1, "delete") && statement.is(next, "from");
+  return isInsert || isDelete ? next : undefined;
+}
+
+/** A Redis command's first argument. In `MGET latest prices` and `EXPIRE 60`, that is no key. */
+function afterCommand({ statement, next, around }: Access): NamedData | undefined {
+  const name = statement.tokens[next]?.kind === "word" ? nameAt(statement, next) : undefined;
+  if (name === undefined || knownAs(around, name.name) !== undefined) return name;
+  return mentionedData(statement, around).some(({ start }) => start === name.end) ? undefined : name;
+}
+
+/** `write links`, "write the link" and "write to links", but not "write the row". */
+function afterOwnVerb(access: Access): NamedData | undefined {
+  const { statement, operation, next, around } = access;
+  const hasPreposition = TARGET_AFTER[operation]?.includes(statement.stemAt(next)) === true;
+  const name = wholeRest(access) ?? singleName(access, next + Number(hasPreposition));
   if (name === undefined) return undefined;
-  const sign = statement.tokens[name.end];
-  if (word === undefined) return isBare ? name : undefined;
-  if (sign?.kind === "operator") return undefined;
-  if (word.verb.form === "command") {
-    // In `MGET latest prices`, the first word is no key.
-    const isPlaced =
-      knownAs(around, name.name) !== undefined ||
-      mentionedData(statement, around).every(({ start: at }) => at !== name.end);
-    return isPlaced ? name : undefined;
+  const isExact = name.start === next && statement.tokens[next]?.followsArticle === false;
+  const isVague = isGeneralWord(name) && knownAs(around, name.name) === undefined;
+  return isVague && !isExact ? undefined : { ...name, start: next };
+}
+
+/** "update balance" may name a column. So `update` and `increment` name new data only before a clause or brackets. */
+function afterWriteVerb(access: Access, hasBrackets: boolean): NamedData | undefined {
+  const { statement, next } = access;
+  if (!statement.is(next - 1, "update insert upsert increment") || statement.tokens[next]?.followsArticle) return undefined;
+  const alone = wholeRest(access);
+  if (alone !== undefined) {
+    const isTable = statement.is(next - 1, "insert upsert") && !isGeneralWord(alone);
+    return hasBrackets || isTable ? alone : undefined;
   }
-  const isExact = name.start === start && statement.tokens[start]?.followsArticle === false;
-  const isGeneral = CONTAINERS.has(stemFor(name.name)) || NEGATING.has(stemFor(name.name));
-  if (!isExact && isGeneral && knownAs(around, name.name) === undefined) return undefined;
-  const startsClause = phraseAt(statement.tokens, name.end, operation) !== undefined;
-  if (
-    !isBare &&
-    !startsClause &&
-    (phraseAt(statement.tokens, name.start, operation) || FUNCTION_WORDS.has(stemFor(name.name)))
-  )
-    return undefined;
-  if (isFollowedByNoun(statement, name, operation)) return undefined;
-  if (word.verb.form === "own") return { ...name, start };
-  const hasPhrase = statement.tokens.some(
-    (_, at) =>
-      at >= name.end &&
-      at <= name.end + 2 &&
-      (["set", "wher"].includes(statement.stemAt(at)) ||
-        phraseAt(statement.tokens, at, operation) !== undefined),
-  );
-  const isWriteVerb = WRITE_VERBS.has(statement.tokens[word.at]?.text.toLowerCase() ?? "");
-  // "update balance" may name a column, but only a table takes an insert.
-  const isTable =
-    hasBrackets || (["insert", "upsert"].includes(statement.stemAt(word.at)) && !isGeneral);
-  return isWriteVerb && isExact && (hasPhrase || (isTable && isBare)) ? name : undefined;
+  const name = singleName(access, next);
+  const hasClause = name !== undefined && [0, 1, 2].some((gap) => startsClause(access, name.end + gap));
+  return hasClause ? name : undefined;
 }
 
 /** `stock -= 1` increments `stock`, if that is known data and not a column. */
-function inIncrement(statement: Statement, around: Surroundings): NamedData | undefined {
+function inIncrement({ statement, around }: Access): NamedData | undefined {
   const name = knownAs(around, statement.tokens[0]?.text ?? "");
-  if (name === undefined || !["+=", "-="].includes(statement.stemAt(1))) return undefined;
+  if (name === undefined || !statement.is(1, "+= -=")) return undefined;
   statement.attributes.set("mode", "add");
   return { name, start: 0, end: 3 };
 }
 
+/** The name that is all that follows the verb. */
+function wholeRest({ statement, next }: Access): NamedData | undefined {
+  const name = nameAt(statement, next);
+  return name?.end === statement.tokens.length ? name : undefined;
+}
+
+/** A name of one word that is not itself the start of a clause or a comparison. */
+function singleName(access: Access, start: number): NamedData | undefined {
+  const name = nameAt(access.statement, start);
+  if (name === undefined || access.statement.tokens[name.end]?.kind === "operator") return undefined;
+  const isGrammar = startsClause(access, start) || FUNCTION_WORDS.has(stemFor(name.name));
+  return (isGrammar && !startsClause(access, name.end)) || isFollowedByNoun(access, name) ? undefined : name;
+}
+
+function startsClause({ statement, operation }: Access, at: number): boolean {
+  return statement.is(at, "set where") || phraseAt(statement.tokens, at, operation) !== undefined;
+}
+
+function isGeneralWord({ name }: NamedData): boolean {
+  return CONTAINERS.has(stemFor(name)) || NEGATING.has(stemFor(name));
+}
+
 /** Whether more words of a name follow, or a preposition that may lead to the data itself. */
-function isFollowedByNoun(statement: Statement, { end }: Span, operation: string): boolean {
+function isFollowedByNoun(access: Access, { end }: Span): boolean {
+  const { statement, operation } = access;
   const next = statement.tokens[end];
-  if (next?.kind !== "word" || !statement.isOpen(end) || phraseAt(statement.tokens, end, operation))
-    return false;
-  const leadsToData =
-    TARGET_AFTER[operation]?.includes(next.stem) === true && statement.isOpen(end + 1);
+  if (next?.kind !== "word" || !statement.isOpen(end) || startsClause(access, end)) return false;
+  const leadsToData = TARGET_AFTER[operation]?.includes(next.stem) === true && statement.isOpen(end + 1);
   return leadsToData || (!FUNCTION_WORDS.has(next.stem) && !NEGATING.has(next.stem));
 }
 
 /** The word at a token, with any words that hyphens join to it. Of `app.snippets`, the table. */
 function nameAt(statement: Statement, start: number): NamedData | undefined {
-  const { tokens, text } = statement;
-  const token = tokens[start];
-  if (
-    token === undefined ||
-    token.kind === "mark" ||
-    !statement.isOpen(start) ||
-    token.text.endsWith("'s")
-  )
-    return undefined;
+  const token = statement.tokens[start];
+  if (token === undefined || token.kind === "mark" || !statement.isOpen(start)) return undefined;
   const from = token.start + (token.kind === "word" ? token.text.lastIndexOf(".") + 1 : 0);
-  const [name] = NAME.exec(text.slice(from)) ?? [];
+  const [name] = NAME.exec(statement.text.slice(from)) ?? [];
   if (name === undefined || from + name.length < token.end) return undefined;
-  const end = tokens.findLastIndex((it) => it.start < from + name.length) + 1;
-  return { name, start, end };
+  return { name, start, end: statement.endOfText(from + name.length) };
 }

@@ -1,211 +1,84 @@
-import {
-  type ColumnValue,
-  readColumnValues,
-  storeColumnValues,
-  UNKNOWN_VALUE,
-} from "../../task/column-values.ts";
+import { UNKNOWN_VALUE } from "../../task/column-values.ts";
 import { findName } from "../../text/names.ts";
-import { conditionValue } from "./brackets.ts";
-import { type ComparisonList, comparisonsAt, constantIn, isKeyName } from "./read-comparisons.ts";
-import type { Span, Statement } from "./statement.ts";
-import {
-  FUNCTION_WORDS,
-  NEGATING,
-  STATUS_COLUMNS,
-  STORAGE_TECHNIQUES,
-  TECHNIQUES,
-} from "./word-lists.ts";
+import type { Clause } from "./clause.ts";
+import { type Comparison, comparisonsAt, constantIn, isStatusName } from "./read-comparisons.ts";
+import { whereAt } from "./read-where.ts";
+import type { Statement } from "./statement.ts";
+import { FUNCTION_WORDS, NEGATING, STORAGE_TECHNIQUES, TECHNIQUES } from "./word-lists.ts";
 
-/* Reads the values that a step sets and compares: SET, VALUES and WHERE. */
-
-/** A clause about values, and how to apply it to its statement. */
-export interface ValueClause extends Span {
-  readonly apply: () => void;
-}
-
-/** The words before a condition on the row, longest first. */
-const CONDITION_STARTS = [["only", "if"], ["only", "when"], ["only", "wher"], ["wher"], ["if"]];
 const VERSION_COLUMN = /version|revision/i;
+/** `(id, status) VALUES (?, 'new')`. Captures the columns, if there are any, and the values. */
+const INSERTED = /^(?:\(([^()]*)\) ?)?values ?\(((?:[^()]|\([^()]*\))*)\)/i;
 
-/** The clause about values that starts at a token of a read, a write or a delete. */
-export function valuesAt(
-  statement: Statement,
-  at: number,
-  operation: string,
-  columns: readonly string[],
-): ValueClause | undefined {
-  const start = CONDITION_STARTS.find((words) =>
-    words.every((word, n) => statement.stemAt(at + n) === word),
-  );
-  if (start !== undefined) {
-    // A read's "if" is a branch, and not a filter.
-    const list =
-      operation === "read" && !start.includes("wher")
-        ? undefined
-        : comparisonsAt(statement, at + start.length, columns);
-    return (
-      list && {
-        start: at,
-        end: list.end,
-        apply: () => applyCondition(statement, { ...list, start: at }, list.start, operation),
-      }
-    );
+/** The clause about a row's values that starts at a token of a read, a write or a delete. */
+export function valuesAt(statement: Statement, at: number, operation: string, columns: readonly string[]): Clause | undefined {
+  const where = whereAt(statement, at, operation, columns);
+  if (where !== undefined || operation === "delete") return where;
+  const assigned = assignmentsAt(statement, at, operation, columns);
+  if (assigned !== undefined || operation === "read") return assigned;
+  return insertedValuesAt(statement, at) ?? statusAt(statement, at, columns);
+}
+
+/** `SET a = 1, b = 2`. Without SET, only known columns count, since `score=12` may be any argument. At a read, they filter. */
+function assignmentsAt(statement: Statement, start: number, operation: string, columns: readonly string[]): Clause | undefined {
+  const hasSet = operation === "write" && statement.is(start, "set");
+  const list = statement.is(start, "(") ? undefined : comparisonsAt(statement, start + Number(hasSet), columns);
+  const isSetting = (it: Comparison): boolean => [TECHNIQUES, STORAGE_TECHNIQUES].some((words) => words.has(statement.stemAt(it.start)));
+  const assigned: Comparison[] = [];
+  for (const it of list?.hasOr === false ? list.comparisons : []) {
+    if (!["=", "+="].includes(it.operator) || (!hasSet && isSetting(it))) break;
+    assigned.push(it);
   }
-  if (operation === "delete") return undefined;
-  const isSet = operation === "write" && statement.stemAt(at) === "set";
-  const list = comparisonsAt(statement, at + Number(isSet), columns);
-  if (list !== undefined && !list.hasOr && statement.stemAt(at) !== "(")
-    return assignments(statement, { ...list, start: at }, operation, isSet ? undefined : columns);
-  return operation === "write"
-    ? (insertedValues(statement, at) ?? statusInWords(statement, at, columns))
-    : undefined;
-}
-
-/** Equalities are stored by value. Any other condition is stored as text, and guards a write that changes its column. */
-function applyCondition(
-  statement: Statement,
-  list: ComparisonList,
-  firstComparison: number,
-  operation: string,
-): void {
-  const equal = list.hasOr ? [] : list.comparisons.filter(({ operator }) => operator === "=");
-  const others = list.comparisons.filter((it) => !equal.includes(it));
-  addValues(statement, "where", equal);
-  const texts = list.hasOr ? [{ start: firstComparison, end: list.end }] : others;
-  const condition = texts.map((it) => conditionValue(sourceOf(statement, it))).join(" and ");
-  const earlier = statement.attributes.get("if");
-  if (others.length > 0)
-    statement.attributes.set(
-      "if",
-      earlier === undefined ? condition : `${earlier} and ${condition}`,
-    );
-  const changed = readColumnValues(statement.attributes.get("set")).map(({ column }) => column);
-  const guarded = others.find(
-    ({ column }) =>
-      !isKeyName(column) && (changed.length === 0 || findName(changed, column) !== undefined),
-  );
-  const isGuard =
-    operation !== "read" && guarded !== undefined && !statement.attributes.has("guard");
-  if (isGuard)
-    statement.state(
-      [
-        ["guard", "state"],
-        ["column", guarded.column],
-      ],
-      list,
-    );
-  statement.read(list.start, list.end);
-}
-
-/** A span's text, with the characters of its last value that make no token, such as `...`. */
-function sourceOf(statement: Statement, span: Span): string {
-  const from = statement.tokens[span.start]?.start ?? 0;
-  return statement.text.slice(from, statement.tokens[span.end]?.start).replace(/[ .]+$/, "");
-}
-
-/**
- * After SET, all comparisons count. Without SET, only those of known columns do, since `score=12` may be any argument.
- * @param columns undefined after SET
- */
-function assignments(
-  statement: Statement,
-  list: ComparisonList,
-  operation: string,
-  columns: readonly string[] | undefined,
-): ValueClause | undefined {
-  const { comparisons } = list;
-  const isSetting = ({ start }: Span): boolean =>
-    [TECHNIQUES, STORAGE_TECHNIQUES].some((it) => it.has(statement.stemAt(start)));
-  const firstOther = comparisons.findIndex(
-    (it) => !["=", "+="].includes(it.operator) || (columns !== undefined && isSetting(it)),
-  );
-  const own = firstOther < 0 ? comparisons : comparisons.slice(0, firstOther);
-  const end = own.at(-1)?.end;
+  const end = assigned.at(-1)?.end;
   if (end === undefined) return undefined;
+  const isColumn = ({ column, operator }: Comparison): boolean => operator === "+=" || isStatusName(column) || findName(columns, column) !== undefined;
+  const counted = hasSet ? assigned : assigned.filter(isColumn);
   const apply = (): void => {
-    const counted = own.filter(
-      ({ column, operator, start }) =>
-        columns === undefined ||
-        operator === "+=" ||
-        STATUS_COLUMNS.has(statement.stemAt(start)) ||
-        findName(columns, column) !== undefined,
-    );
-    addValues(statement, operation === "read" ? "where" : "set", counted);
-    // A version that counts up is bookkeeping, and does not make the write an increment.
-    const adds = counted.some(
-      ({ column, operator }) => operator === "+=" && !VERSION_COLUMN.test(column),
-    );
-    if (adds && operation === "write") statement.attributes.set("mode", "add");
-    for (const { start, end: last } of counted) statement.read(start, last);
-    if (columns === undefined) statement.read(list.start, end);
-    else statement.ignore(list.start, end);
+    statement.addValues(operation === "read" ? "where" : "set", counted);
+    if (operation === "write" && isIncrement(counted)) statement.attributes.set("mode", "add");
+    for (const it of assigned) if (!counted.includes(it)) statement.ignore(it.start, it.end);
   };
-  return { start: list.start, end, apply };
+  return { start, end, kind: hasSet || counted.length === 0 ? "phrase" : "bare-values", apply };
 }
 
-/** `(id, status) VALUES (?, 'new')`. Without VALUES, or with lists of different lengths, no value is known. */
-function insertedValues(statement: Statement, start: number): ValueClause | undefined {
-  const { tokens, text } = statement;
-  const [whole = "", names = "", values = ""] =
-    /^(?:\(([^()]*)\) ?)?values ?\(((?:[^()]|\([^()]*\))*)\)/i.exec(
-      text.slice(tokens[start]?.start),
-    ) ?? [];
-  if (whole === "") return undefined;
-  const end =
-    tokens.findLastIndex((it) => it.start < (tokens[start]?.start ?? 0) + whole.length) + 1;
-  const [columns = [], terms = []] = [names, values].map((list) =>
-    list.split(",").map((it) => it.trim()),
-  );
-  const isPaired =
-    columns.length === terms.length && columns.every((it) => /^[\p{L}_]\w*$/u.test(it));
-  const apply = (): void => {
-    if (!isPaired) return statement.ignore(start, end);
-    addValues(
-      statement,
-      "set",
-      columns.map((column, at) => ({ column, value: constantIn(terms[at] ?? "", false) })),
-    );
-    statement.read(start, end);
-  };
-  return { start, end, apply };
+/** A version that counts up, or a counter beside a new status, is bookkeeping and does not make the write an increment. */
+function isIncrement(assigned: readonly Comparison[]): boolean {
+  const adds = assigned.some(({ column, operator }) => operator === "+=" && !VERSION_COLUMN.test(column));
+  return adds && assigned.every(({ value }) => value === UNKNOWN_VALUE);
 }
 
-/** "with status sent", "status to SOLD", and "as sent" if the table has a column `sent` or a status. */
-function statusInWords(
-  statement: Statement,
-  start: number,
-  columns: readonly string[],
-): ValueClause | undefined {
-  let at = start + Number(["with", "set"].includes(statement.stemAt(start)));
-  const isAs = statement.stemAt(start) === "as";
-  if (!isAs && !STATUS_COLUMNS.has(statement.stemAt(at))) return undefined;
-  const named = statement.tokens[at]?.text.toLowerCase();
-  at += ["to", "→", "->"].includes(statement.stemAt(at + 1)) ? 2 : 1;
+/** Without columns, or with lists of different lengths, no value is known. */
+function insertedValuesAt(statement: Statement, start: number): Clause | undefined {
+  const from = statement.tokens[start]?.start ?? 0;
+  const [whole, names = "", values = ""] = INSERTED.exec(statement.text.slice(from)) ?? [];
+  if (whole === undefined) return undefined;
+  const end = statement.endOfText(from + whole.length);
+  const [columns = [], terms = []] = [names, values].map((list) => list.split(",").map((it) => it.trim()));
+  const isPaired = columns.length === terms.length && columns.every((it) => /^[\p{L}_]\w*$/u.test(it));
+  const pairs = columns.map((column, at) => ({ column, value: constantIn(terms[at] ?? "", false) }));
+  const apply = (): void => (isPaired ? statement.addValues("set", pairs) : statement.ignore(start, end));
+  return { start, end, kind: "phrase", apply };
+}
+
+/** "with status sent", "status to SOLD", and "mark … as sent" if the table has a column `sent` or a status. */
+function statusAt(statement: Statement, start: number, columns: readonly string[]): Clause | undefined {
+  const keyword = start + Number(statement.is(start, "with set"));
+  const isMarked = statement.is(start, "as") && statement.is(statement.headAt, "mark");
+  if (!isMarked && !statement.is(keyword, "status state")) return undefined;
+  const at = keyword + (statement.is(keyword + 1, "to → ->") ? 2 : 1);
+  const word = isLastValue(statement, at) ? (statement.tokens[at]?.text ?? "") : "";
+  const flag = isMarked ? findName(columns, word) : undefined;
+  const column = isMarked ? (flag ?? columns.find(isStatusName)) : statement.tokens[keyword]?.text.toLowerCase();
+  const value = flag === undefined ? constantIn(word, true) : "true";
+  if (column === undefined || value === UNKNOWN_VALUE) return undefined;
+  return { start, end: at + 1, kind: "bare-values", apply: () => statement.addValues("set", [{ column, value }]) };
+}
+
+/** Whether a word can be a value that ends its clause. In "status moves from …", the word is a verb. */
+function isLastValue(statement: Statement, at: number): boolean {
   const [word, next] = statement.tokens.slice(at, at + 2);
-  if (word?.kind !== "word" || word.followsArticle || NEGATING.has(word.stem)) return undefined;
-  // In "status moves from …", the word is a verb.
-  const isLast =
-    next === undefined ||
-    next.kind === "mark" ||
-    (FUNCTION_WORDS.has(next.stem) && !["from", "to"].includes(next.stem));
-  if (!isLast || (FUNCTION_WORDS.has(word.stem) && word.stem !== "new")) return undefined;
-  const flag = isAs ? findName(columns, word.text) : undefined;
-  const isMark = statement.tokens.some(({ stem }) => stem === "mark");
-  const column = isAs ? (flag ?? columns.find((it) => /^stat(?:us|e)$/i.test(it))) : named;
-  const value = flag === undefined ? constantIn(word.text, true) : "true";
-  if (column === undefined || value === UNKNOWN_VALUE || (isAs && !isMark)) return undefined;
-  const apply = (): void => {
-    addValues(statement, "set", [{ column, value }]);
-    statement.read(start, at + 1);
-  };
-  return { start, end: at + 1, apply };
-}
-
-function addValues(
-  { attributes }: Statement,
-  name: "set" | "where",
-  values: readonly ColumnValue[],
-): void {
-  const all = [...readColumnValues(attributes.get(name)), ...values];
-  if (all.length > 0) attributes.set(name, storeColumnValues(all));
+  if (word?.kind !== "word" || word.followsArticle || NEGATING.has(word.stem)) return false;
+  if (FUNCTION_WORDS.has(word.stem) && !statement.is(at, "new")) return false;
+  if (next === undefined || next.kind === "mark") return true;
+  return FUNCTION_WORDS.has(next.stem) && !statement.is(at + 1, "from to");
 }

@@ -6,7 +6,7 @@ import { phraseAt } from "./match-phrase.ts";
 import type { Surroundings } from "./reading.ts";
 import type { Statement } from "./statement.ts";
 import { stemFor } from "./tokenize.ts";
-import { isAccess, type Operation, type Verb, VERBS } from "./verb-table.ts";
+import { isAccess, type Operation, type Verb, verbOf } from "./verb-table.ts";
 import {
   ALSO_NOUNS,
   CONNECTIONS,
@@ -94,7 +94,7 @@ function firstVerb(statement: Statement, { data, operations }: Surroundings): Wo
       const end = phraseAt(tokens, at, operation)?.end ?? 0;
       if (end > at + 1) phraseEnd = Math.max(phraseEnd, end);
     }
-    const [token, verb] = [tokens[at], VERBS.get(statement.stemAt(at))];
+    const [token, verb] = [tokens[at], verbOf(tokens[at])];
     if (token === undefined || verb === undefined || token.depth > 0 || at < phraseEnd) continue;
     const startsClause =
       at === open[0] || statement.clauseAround(at).start === at || isCompound(statement, at - 1);
@@ -117,7 +117,7 @@ function isCompound(statement: Statement, at: number): boolean {
   const isAction = ["lookup", "check", "read", "write", "update", "get", "set", "delete"].includes(
     statement.tokens[at + 1]?.text.toLowerCase() ?? "",
   );
-  return statement.stemAt(at) === "cach" && isAction && !hasObject;
+  return statement.is(at, "cache") && (statement.is(at + 1, "bust invalidate") || (isAction && !hasObject));
 }
 
 /** Whether a first word such as "posts" names data: it is a plural, and no name follows. */
@@ -141,7 +141,9 @@ function atStore(statement: Statement, around: Surroundings, word: Word | undefi
     );
     return isAlone ? { operation: means, word } : UNKNOWN;
   }
-  if (followsOtherAction(statement, word, around)) return UNKNOWN;
+  // "Load the links into the cache" writes.
+  const movesData = means === "read" && statement.tokens.some((_, at) => statement.is(at, "into"));
+  if (movesData || followsOtherAction(statement, word, around)) return UNKNOWN;
   if (stem === "push") return { operation: "write", word };
   // Only "publish" and its like mean pub/sub. To "queue" or "dispatch" at a cache may be a write to a list.
   if (means === "send" && !["publish", "emit", "xadd"].includes(stem)) return UNKNOWN;
@@ -198,12 +200,13 @@ function insideServer(
   const stems = statement.tokens.map(({ stem }) => stem);
   const names = around.data.map(({ name }) => name);
   const namesMemory = stems.some((stem) => MEMORY.has(stem));
+  const namesCache = stems.includes(stemFor("cache"));
   const operation = around.operations.find((it) => it === word?.verb.means && isAccess(it));
   if (operation === undefined || word === undefined)
-    return namesMemory || stems.includes("cach") ? UNKNOWN : PLAIN;
+    return namesMemory || namesCache ? UNKNOWN : PLAIN;
   if (namesMemory || word.verb.attributes["mode"] !== undefined) return { operation, word };
   const namesData = statement.tokens.some(({ text }) => findName(names, text) !== undefined);
-  return namesData || stems.includes("cach") ? UNKNOWN : PLAIN;
+  return namesData || namesCache ? UNKNOWN : PLAIN;
 }
 
 /** Heavy work, by its name after `work`, or as the statement's first word: "resize the photo". */

@@ -62,7 +62,7 @@ export interface Reading {
   readonly parts: readonly ReadPart[];
   /** When the step runs, by the names in `TIMING`. */
   readonly timing: ReadonlyMap<string, string>;
-  /** For a label that is only `BEGIN` or `COMMIT`. */
+  /** For a label that begins a transaction or commits one, and not both. */
   readonly transaction: "begin" | "commit" | undefined;
   /** Whether `browser` comes only from a redirect's HTTP status, which a header can override. */
   readonly isCachedByStatus: boolean;

@@ -43,7 +43,7 @@ export const SPELLINGS: Readonly<Record<string, string>> = {
     without waiting for acknowledgment/acknowledgement | ack=none
     with? acks = 0 | ack=none
     with? acks = all | ack=stored
-    keyed/partitioned by/on {column} | route=by:{column}
+    keyed/partitioned/sharded by/on {column} | route=by:{column}
     with? partition key =/: {column} | route=by:{column}
     key =/: {id} | route=by:{id}`,
   deliver: `

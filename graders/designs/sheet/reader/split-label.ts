@@ -2,7 +2,8 @@ import { memoized } from "../../text/memoized.ts";
 import { type Pairs, splitAtBrackets } from "./brackets.ts";
 import { phraseAt } from "./match-phrase.ts";
 import { tidyText, type Token, tokenize } from "./tokenize.ts";
-import { isAccess, VERBS } from "./verb-table.ts";
+import { CONDITIONS } from "./word-lists.ts";
+import { isAccess, verbOf } from "./verb-table.ts";
 
 /** One statement of a label, before its words are read. */
 export interface WrittenStatement {
@@ -19,6 +20,7 @@ export interface SplitLabel {
 }
 
 const COMMENT_MARK = /(?:^| )(?:\/\/|#)(?: |$)/;
+const QUOTED_VALUE = /(?<== ?|if )(?:'[^']*'|"[^"]*")/g;
 const JOINTS = new Set([";", ",", "&", "and", "then"]);
 
 /** Cuts a label into its statements and its comment. It needs no boxes, so that any edit can find a statement again. */
@@ -51,8 +53,12 @@ function statementsIn(text: string, pairs: Pairs | undefined): WrittenStatement[
   const tokens = tokenize(text);
   const statements: WrittenStatement[] = [];
   let [start, joint, hasVerb] = [0, "", false];
+  const quotes = [...text.matchAll(QUOTED_VALUE)];
+  // A verb in an opening condition is not the statement's own: "if it does not exist, insert links".
+  const opening = CONDITIONS.has(tokens[0]?.stem ?? "") ? tokens.findIndex((it) => it.text === ",") : -1;
   for (const [at, token] of tokens.entries()) {
-    if (token.depth > 0 || token.start < start) continue;
+    const isQuoted = quotes.some(({ index, 0: quote }) => index < token.start && token.start < index + quote.length);
+    if (token.depth > 0 || token.start < start || at < opening || isQuoted) continue;
     const isPlus = token.text === "+" && isJoiningPlus(text, tokens, at, hasVerb);
     const next = isPlus ? at + 1 : hasVerb ? verbAfterJoints(tokens, at) : undefined;
     if (next === undefined) {
@@ -75,10 +81,17 @@ function isJoiningPlus(
   const [plus, next] = tokens.slice(at, at + 2);
   if (plus === undefined || at === 0 || (next?.kind !== "word" && next?.kind !== "key"))
     return false;
-  const isSum = tokens[at - 2]?.text === "=" && tokens[at - 3]?.stem === tokens[at - 1]?.stem;
-  if (isSum || phraseAt(tokens, at, "write") !== undefined) return false;
+  if (phraseAt(tokens, at, "write") !== undefined || isSum(text, tokens, at)) return false;
   const hasSpaces = text[plus.start - 1] === " " && text[plus.end] === " ";
   return hasSpaces || (hasVerb && text[plus.start - 1] !== "+");
+}
+
+/** In `total = price + tax` and `now() + interval '1 day'`, a `+` follows a variable or a function in a value. */
+function isSum(text: string, tokens: readonly Token[], at: number): boolean {
+  const isOperand = /[=<>] ?(?!true |false |null )\p{L}[\w.]*(?:\(\))? ?$/iu.test(text.slice(0, tokens[at]?.start));
+  const next = tokens[at + 1]?.text.toLowerCase() ?? "";
+  const startsStep = next === "outbox" || (isStatementVerb(tokens, at + 1) && tokens[at + 2]?.kind === "word");
+  return next === "interval" || (isOperand && !startsStep);
 }
 
 /** The index of the verb after one or more joints, as in ", and then insert". */
@@ -90,7 +103,7 @@ function verbAfterJoints(tokens: readonly Token[], start: number): number | unde
   const [next, third] = tokens.slice(at + 1, at + 3);
   const isColumn = next === undefined || next.text === "," || next.stem === "from";
   const isAssignment = tokens[at]?.stem === "set" && third?.kind === "operator";
-  const endsTransaction = VERBS.get(tokens[at]?.stem ?? "")?.means === "commit";
+  const endsTransaction = verbOf(tokens[at])?.means === "commit";
   if (isAssignment || (isColumn && tokens[start]?.text === "," && !endsTransaction))
     return undefined;
   return at;
@@ -99,7 +112,7 @@ function verbAfterJoints(tokens: readonly Token[], start: number): number | unde
 /** Whether a token is a verb that a store takes, and not the start of a phrase or of a comparison. */
 function isStatementVerb(tokens: readonly Token[], at: number): boolean {
   const token = tokens[at];
-  const means = VERBS.get(token?.stem ?? "")?.means;
+  const means = verbOf(token)?.means;
   if (token === undefined || token.followsArticle || tokens[at + 1]?.kind === "operator")
     return false;
   if (!isAccess(means) && means !== "begin" && means !== "commit") return false;

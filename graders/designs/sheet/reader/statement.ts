@@ -1,6 +1,7 @@
+import { type ColumnValue, readColumnValues, storeColumnValues } from "../../task/column-values.ts";
 import type { Pairs } from "./brackets.ts";
 import type { Doubt } from "./reading.ts";
-import { type Token, tokenize } from "./tokenize.ts";
+import { stemSet, type Token, tokenize } from "./tokenize.ts";
 
 /** A range of tokens. `end` is exclusive. */
 export interface Span {
@@ -35,6 +36,8 @@ export class Statement {
   readonly attributes: Map<string, string> = new Map();
   readonly doubts: (Span & Pick<Doubt, "about">)[] = [];
   readonly text: string;
+  /** The position of the verb, or else of the first word after an opening condition. */
+  headAt = 0;
   readonly #states: ("read" | "ignored" | "doubted" | undefined)[] = [];
 
   constructor(text: string) {
@@ -61,17 +64,27 @@ export class Statement {
     return this.tokens[at]?.stem ?? "";
   }
 
+  /** Whether a token is one of some words or marks, which spaces separate. Inflection does not matter. */
+  is(at: number, words: string): boolean {
+    return stemSet(words).has(this.stemAt(at));
+  }
+
+  /** The position after the last token that starts before a character of the text. */
+  endOfText(offset: number): number {
+    return this.tokens.findLastIndex(({ start }) => start < offset) + 1;
+  }
+
   read(start: number, end: number = start + 1): void {
     for (let at = start; at < end; at += 1) this.#states[at] = "read";
   }
 
   ignore(start: number, end: number = start + 1): void {
-    for (let at = start; at < end; at += 1) this.#states[at] ??= "ignored";
+    for (let at = start; at < end; at += 1) this.#states[at] = "ignored";
   }
 
   doubt(about: Doubt["about"], span: Span): void {
     this.doubts.push({ about, ...span });
-    for (let at = span.start; at < span.end; at += 1) this.#states[at] ??= "doubted";
+    for (let at = span.start; at < span.end; at += 1) this.#states[at] = "doubted";
   }
 
   /** Reads a span as attributes. If they contradict earlier words, the span becomes a doubt instead. */
@@ -90,6 +103,18 @@ export class Statement {
     for (const [name, value] of pairs) this.attributes.set(name, value);
     if (pairs.length > 0) this.read(span.start, span.end);
     else this.ignore(span.start, span.end);
+  }
+
+  addValues(name: "set" | "where", values: readonly ColumnValue[]): void {
+    const all = [...readColumnValues(this.attributes.get(name)), ...values];
+    if (all.length > 0) this.attributes.set(name, storeColumnValues(all));
+  }
+
+  /** Reads a span as a condition that kata keeps as text. */
+  addCondition(words: string, { start, end }: Span): void {
+    const earlier = this.attributes.get("if");
+    this.attributes.set("if", earlier === undefined ? words : `${earlier} and ${words}`);
+    this.read(start, end);
   }
 
   /** The tokens around a token, up to the nearest commas, dashes or parentheses. */

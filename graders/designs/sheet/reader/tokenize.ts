@@ -36,7 +36,7 @@ const PATTERNS: Readonly<Record<TokenKind, string>> = {
   path: String.raw`https?://\S+|(?<!\S)/[\w{:<][^\s,]*|<[\w-]+>`,
   duration: `(?:${DECIMAL_COMMA})?${DURATION_PATTERN}${WORD_ENDS}`,
   key: String.raw`(?!(?:${SETTINGS.join("|")}):)\p{L}\w*(?:${KEY_SEGMENT})+`,
-  number: String.raw`\d+(?:,\d{3})*(?:\.\d+)?(?:%|${WORD_ENDS})`,
+  number: String.raw`(?:(?<= )-)?\d+(?:,\d{3})*(?:\.\d+)?(?:%|${WORD_ENDS})`,
   word: String.raw`${WORD}(?:\.[\p{L}_]\w*)*(?:'[ts]\b)?`,
   operator: String.raw`[<>!+-]=|<>|(?<![-=])[<>]|==?(?!>)`,
   mark: String.raw`[-=]>|[,;:+&(){}[\]→—–?*]|(?<= )-(?= )|\.(?= )`,
@@ -89,9 +89,7 @@ export const stemFor: (word: string) => string = memoized((word) => {
 });
 
 /** The stems of a list of words, which spaces separate. */
-export function stemSet(words: string): ReadonlySet<string> {
-  return new Set(words.trim().split(/\s+/).map(stemFor));
-}
+export const stemSet: (words: string) => ReadonlySet<string> = memoized((words) => new Set(words.trim().split(/\s+/).map(stemFor)));
 
 function inPlainDigits(duration: string): string {
   return duration

@@ -1,4 +1,4 @@
-import { stemFor } from "./tokenize.ts";
+import { stemFor, type Token } from "./tokenize.ts";
 
 export type Operation =
   | "read"
@@ -42,7 +42,7 @@ export const VERB_ROWS: readonly Row[] = [
   ["write", "command", "incr incrby decr decrby hincrby zincrby", { mode: "add", guard: "atomic" }],
   ["write", "command", "setnx hsetnx", { guard: "unique", mode: "insert" }],
   ["delete", "own", "delete"],
-  ["delete", "plain", "remove evict invalidate purge clear deleteitem deleteobject"],
+  ["delete", "plain", "remove evict invalidate bust purge clear deleteitem deleteobject"],
   ["delete", "command", "del unlink hdel srem zrem ltrim zremrangebyrank zremrangebyscore"],
   ["send", "own", "send"],
   ["send", "plain", "publish enqueue produce emit queue republish requeue dispatch sendmessage"],
@@ -65,12 +65,17 @@ export const VERB_ROWS: readonly Row[] = [
   ["commit", "plain", "commit exec"],
 ];
 
-/** Every verb, by its stem. SQL's statements and Redis's commands are verbs like any other. */
-export const VERBS: ReadonlyMap<string, Verb> = new Map(
+/** A command is found only as it is spelled, so that "expires" is no command. Any other verb is found by its stem. */
+const VERBS: ReadonlyMap<string, Verb> = new Map(
   VERB_ROWS.flatMap(([means, form, words, attributes = {}]) =>
-    words.split(" ").map((word) => [stemFor(word), { means, form, attributes }] as const),
+    words.split(" ").map((word) => [form === "command" ? word.toUpperCase() : stemFor(word), { means, form, attributes }] as const),
   ),
 );
+
+/** The verb that a word can be. SQL's statements and Redis's commands are verbs like any other. */
+export function verbOf(word: Pick<Token, "text"> | undefined): Verb | undefined {
+  return word && (VERBS.get(word.text.toUpperCase()) ?? VERBS.get(stemFor(word.text)));
+}
 
 export function isAccess(operation: string | undefined): boolean {
   return operation === "read" || operation === "write" || operation === "delete";

@@ -15,7 +15,7 @@ export const ASKING: ReadonlySet<string> = stemSet("check see ask verify determi
 
 /** Words that decide whether or when a step at a store, a queue or a provider runs. kata asks about them. */
 export const LOGIC: ReadonlySet<string> = stemSet(`
-  only except otherwise else while until once after before already still rollback`);
+  only except otherwise else while until once after before already still rollback background failure`);
 
 /** Words that name a guarantee or a technique of any step. kata asks about them. */
 export const TECHNIQUES: ReadonlySet<string> = stemSet(`
@@ -26,11 +26,12 @@ export const TECHNIQUES: ReadonlySet<string> = stemSet(`
 export const STORAGE_TECHNIQUES: ReadonlySet<string> = stemSet(`
   ttl expiry expiration forever unique atomic atomically lock lease cas occ optimistic pessimistic conditional
   conditionally conditionexpression transaction tx txn quorum replica leader master batch buffer shard partition outbox
-  coalesce singleflight xx nx uuid snowflake lua eval evalsha pending fencing duplicate conflict absent miss join`);
+  coalesce singleflight xx nx uuid snowflake lua eval evalsha pending fencing duplicate conflict absent miss join
+  condition ignore updlock modify soft`);
 
 /** Words that take a time of their own, as in "retry after 5s". */
 export const TIMED: ReadonlySet<string> = stemSet(
-  "retry timeout out up expire fail abort cancel evict",
+  "retry timeout out up expire fail abort cancel evict release even",
 );
 
 /** Words for how long a client keeps a response. */
@@ -79,7 +80,6 @@ export const TRANSACTION_WORDS: ReadonlySet<string> = stemSet(
   "transaction tx txn work db database",
 );
 
-export const STATUS_COLUMNS: ReadonlySet<string> = stemSet("status state");
 export const FAILING: ReadonlySet<string> = stemSet("fail failure error down exhausted");
 /** In a condition, these words may mean a cache miss. */
 export const MISSING: ReadonlySet<string> = stemSet("cache miss found");

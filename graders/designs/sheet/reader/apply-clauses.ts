@@ -1,0 +1,74 @@
+import type { Clause } from "./clause.ts";
+import type { Span, Statement } from "./statement.ts";
+import { CONTAINERS, FUNCTION_WORDS, NEGATING, TIMED } from "./word-lists.ts";
+
+/**
+ * Applies each clause, unless leftover words beside it could change what it means. Then the clause and those words
+ * become one doubt.
+ * @param isFirst whether the statement is the first of its label
+ */
+export function applyClauses(statement: Statement, clauses: readonly Clause[], isFirst: boolean): void {
+  for (const [at, clause] of clauses.entries()) {
+    const previous = clauses[at - 1]?.end === clause.start ? clauses[at - 1] : undefined;
+    const before = statement.openIn({ start: statement.clauseAround(clause.start).start, end: clause.start });
+    const after = statement.openIn({ start: clause.end, end: statement.clauseAround(clause.end - 1).end });
+    const whole = { start: before[0] ?? clause.start, end: (after.at(-1) ?? clause.end - 1) + 1 };
+    const isHedge = (it: number): boolean => NEGATING.has(statement.stemAt(it)) || statement.is(it, "?");
+
+    if (before.some(isHedge)) statement.doubt("words", whole);
+    else if (clause.kind === "where") applyWhere(statement, clause);
+    else if (after.some(isHedge)) statement.doubt("words", whole);
+    // Retries always follow a failure, so "with 3 retries on failure" says no more than "with 3 retries".
+    else if (clause.kind === "timing" && previous?.names?.includes("retries")) ignoreOrDoubt(statement, clause);
+    else if (clause.kind === "timing" && isAboutOtherWords(statement, clause, before, isFirst)) statement.doubt("words", whole);
+    else if (clause.kind === "open-ended" && goesOn(statement, clause)) statement.doubt("words", whole);
+    else if (clause.kind === "bare-values" && before.some((it) => !isFiller(statement, it))) statement.doubt("condition", whole);
+    else clause.apply();
+  }
+}
+
+/** Applies the conditions that were read. In `… AND NOT sold`, the rest is a doubt of its own. */
+function applyWhere(statement: Statement, clause: Clause): void {
+  clause.apply();
+  const isJoined = statement.isOpen(clause.end) && statement.is(clause.end, "and or &");
+  if (!isJoined || !statement.isOpen(clause.end + 1)) return;
+  const depth = statement.tokens[clause.end]?.depth ?? 0;
+  let end = clause.end + 1;
+  while (statement.isOpen(end) && !(statement.is(end, ", ;") && statement.tokens[end]?.depth === depth)) end += 1;
+  statement.doubt("condition", { start: clause.end + Number(statement.is(clause.end, "and")), end });
+}
+
+function ignoreOrDoubt(statement: Statement, clause: Clause): void {
+  if (clause.names?.includes("branch")) statement.ignore(clause.start, clause.end);
+  else statement.doubt("words", clause);
+}
+
+/**
+ * Whether a time or a condition may belong to other words than the step's operation: "write seats, released after 10
+ * minutes", "retry after 5s", "even on a miss" or "publish cache miss event". After `+`, it may be about one part only.
+ */
+function isAboutOtherWords(statement: Statement, clause: Clause, before: readonly number[], isFirst: boolean): boolean {
+  const next = statement.tokens[clause.end];
+  const isFollowed = next?.kind === "word" && statement.isOpen(clause.end) && !FUNCTION_WORDS.has(next.stem);
+  if (clause.start === 0) return !isFirst;
+  if (isFollowed) return true;
+  const isInHead = statement.clauseAround(clause.start).start <= statement.headAt;
+  if (!isInHead) return before.some((it) => !statement.is(it, "and but then"));
+  const previous = statement.isOpen(clause.start - 1) ? statement.tokens[clause.start - 1] : undefined;
+  const takesTime = previous !== undefined && (TIMED.has(previous.stem) || previous.kind === "number");
+  return takesTime || (!isFirst && clause.names?.includes("after") !== true);
+}
+
+/** Whether more of a name or a number follows: "keyed by hash(user_id)", `EX 24*3600`, "TTL 5 (minutes)". */
+function goesOn(statement: Statement, { end }: Span): boolean {
+  const [last, next] = [statement.tokens[end - 1], statement.tokens[end]];
+  if (last === undefined || next === undefined || !statement.isOpen(end)) return false;
+  if (next.text === "(") return last.kind === "number" || next.start === last.end;
+  if (next.kind === "mark") return next.text === "*";
+  return !FUNCTION_WORDS.has(next.stem) || (statement.is(end, "of and") && statement.isOpen(end + 1));
+}
+
+function isFiller(statement: Statement, at: number): boolean {
+  const stem = statement.stemAt(at);
+  return FUNCTION_WORDS.has(stem) || CONTAINERS.has(stem) || statement.is(at, ":");
+}

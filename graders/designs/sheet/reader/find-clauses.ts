@@ -1,0 +1,57 @@
+import { isTiming } from "../phrases/timing-phrases.ts";
+import type { Clause } from "./clause.ts";
+import { phraseAt } from "./match-phrase.ts";
+import { conditionAt } from "./read-conditions.ts";
+import { valuesAt } from "./read-values.ts";
+import type { Statement } from "./statement.ts";
+import { isAccess } from "./verb-table.ts";
+import { CONDITIONS, REASONS } from "./word-lists.ts";
+
+/** What the label of a response can say. In "429, retry after 5s", the words are only its content. */
+const REPLY_ATTRIBUTES = new Set(["ttl", "browser", "route"]);
+
+/**
+ * Finds the phrases, values and conditions among the open tokens, and reserves their tokens. The longest clause at a
+ * token wins.
+ * @param verb the operation, or `call` or `reply` for a label without one
+ */
+export function findClauses(statement: Statement, verb: string, columns: readonly string[]): Clause[] {
+  const clauses: Clause[] = [];
+  for (const at of statement.openIn()) {
+    if (!statement.isOpen(at) || ignoreReason(statement, at)) continue;
+    const phrase = phraseClauseAt(statement, at, verb);
+    const values = isAccess(verb) ? valuesAt(statement, at, verb, columns) : undefined;
+    const longest = (phrase?.end ?? 0) >= (values?.end ?? 0) ? phrase : values;
+    const clause = longest ?? (verb === "reply" ? undefined : conditionAt(statement, at, verb));
+    if (clause === undefined) continue;
+    statement.read(clause.start, clause.end);
+    clauses.push(clause);
+  }
+  return clauses;
+}
+
+function phraseClauseAt(statement: Statement, start: number, verb: string): Clause | undefined {
+  const phrase = phraseAt(statement.tokens, start, verb);
+  if (phrase === undefined) return undefined;
+  const span = { start, end: phrase.end };
+  const names = phrase.pairs.map(([name]) => name);
+  if (!statement.isAllOpen(span) || isPartOfName(statement, start, phrase.end, verb)) return undefined;
+  if (verb === "reply" && !names.some((name) => REPLY_ATTRIBUTES.has(name))) return undefined;
+  const isWhen = names.some((name) => name === "after" || (isTiming(name) && name !== "async"));
+  const kind = isWhen ? "timing" : phrase.endsInSlot ? "open-ended" : "phrase";
+  return { ...span, kind, names, apply: () => statement.state(phrase.pairs, span) };
+}
+
+/** In "the async job" and "read daily totals", the word describes a noun, and not the step. */
+function isPartOfName(statement: Statement, start: number, end: number, verb: string): boolean {
+  if (end === start + 1 && statement.tokens[start]?.followsArticle === true) return true;
+  const next = statement.tokens[end];
+  if (!statement.is(start, "daily hourly nightly") || next?.kind !== "word") return false;
+  return !CONDITIONS.has(next.stem) && phraseAt(statement.tokens, end, verb) === undefined;
+}
+
+function ignoreReason(statement: Statement, at: number): boolean {
+  const isReason = REASONS.some((stems) => stems.every((stem, n) => statement.stemAt(at + n) === stem));
+  if (isReason) statement.ignore(at, statement.clauseAround(at).end);
+  return isReason;
+}

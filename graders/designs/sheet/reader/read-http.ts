@@ -1,0 +1,46 @@
+import { isSameName } from "../../text/names.ts";
+import type { Statement } from "./statement.ts";
+
+/* Reads what HTTP itself says: a request's idempotency key, and a redirect's status. */
+
+/** How long a browser keeps a redirect that has no caching header. */
+const REDIRECTS: ReadonlyMap<string, string> = new Map([
+  ["301", "forever"],
+  ["308", "forever"],
+  ["302", "0s"],
+  ["303", "0s"],
+  ["307", "0s"],
+]);
+const BEFORE_STATUS = "http status redirect return reply respond response with to : ( ,";
+const BEFORE_KEY = "with and header get post put patch delete same";
+const ABOUT_CACHING = /cach|expire|max-age|no-store/i;
+
+/** In a call to a server, a key that no other word describes is the caller's. At a store or a provider, kata asks whose it is. */
+export function readIdempotencyHeader(statement: Statement): void {
+  for (const start of statement.openIn()) {
+    const span = { start, end: start + (statement.is(start, "idempotency") ? 2 : 1) };
+    if (!isSameName(statement.textOf(span), "idempotency key")) continue;
+    const before = statement.tokens[start - 1];
+    const isPlain = before?.kind !== "word" || statement.is(start - 1, BEFORE_KEY);
+    const hasValue = statement.is(span.end, ": =") && !statement.is(span.end + 1, "new random fresh");
+    const isLast = statement.tokens[span.end] === undefined || statement.is(span.end, "header , ) }");
+    if (isPlain && (hasValue || isLast)) statement.state([["key", "caller"]], span);
+  }
+}
+
+/** Reads a redirect's status, unless other words say how long the browser keeps the response. Returns whether the status decides. */
+export function readRedirect(statement: Statement): boolean {
+  const [start, ...others] = statement.openIn().filter((at) => REDIRECTS.has(statement.stemAt(at)) && (at === 0 || statement.is(at - 1, BEFORE_STATUS)) && !statement.is(at + 1, "items rows results"));
+  if (start === undefined) return false;
+  if (statement.attributes.has("browser") || statement.attributes.has("ttl")) {
+    statement.read(start);
+    return false;
+  }
+  if (statement.doubts.length > 0) return false;
+  const ttl = REDIRECTS.get(statement.stemAt(start)) ?? "";
+  const hasRival = others.some((at) => REDIRECTS.get(statement.stemAt(at)) !== ttl) || statement.is(start + 1, "or");
+  const isClear = !hasRival && !ABOUT_CACHING.test(statement.text);
+  if (isClear) statement.state([["browser", ttl]], { start, end: start + 1 });
+  else statement.doubt("words", { start, end: statement.tokens.length });
+  return isClear;
+}
