@@ -45,7 +45,9 @@ export function attributesOfBlocks(
     if (isNew && newlyRead.every(({ line }) => line !== frame.line))
       newlyRead.push({ line: frame.line, words: frame.label });
     if (asReleased.has(frame.line)) continue;
-    const first = earlier.find((it) => it.line > frame.line && (it.from === call.from || it.to === call.from));
+    const first = earlier.find(
+      (it) => it.line > frame.line && (it.from === call.from || it.to === call.from),
+    );
     const hasWaited = first !== undefined && first.from !== call.from;
     for (const [name, value] of pairs) if (name !== "after" || !hasWaited) attributes[name] = value;
   }

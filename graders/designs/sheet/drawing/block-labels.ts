@@ -16,7 +16,8 @@ const exactLabel = memoized((words): string => {
   const [[name, value = ""] = []] = phrase?.end === tokens.length ? phrase.pairs : [];
   if (name === "miss") return name;
   // kata 0.7.0 took "once a month" for a plain loop.
-  if (name === "every") return (durationSeconds(value) ?? 0) <= SECONDS.week ? `every ${value}` : words;
+  if (name === "every")
+    return (durationSeconds(value) ?? 0) <= SECONDS.week ? `every ${value}` : words;
   // kata 0.7.0 asked about each of these labels, but ran the steps under "on 5xx" for every request.
   return name === "branch" && LABELS.includes(value) && !words.includes("5xx") ? value : words;
 });

@@ -82,7 +82,12 @@ test.each([
   ["loop once a month\nAPI->>DB: write rows\nend", 4, {}],
 ])("%j raises nothing in edition %i, as in 0.7.0", (put, edition, attributes) => {
   const { hops, proposals, problems } = read({ put, edition }, true);
-  expect([proposals, problems, hops[1]?.attributes, hops[1]?.everySeconds]).toEqual([[], [], attributes, undefined]);
+  expect([proposals, problems, hops[1]?.attributes, hops[1]?.everySeconds]).toEqual([
+    [],
+    [],
+    attributes,
+    undefined,
+  ]);
 });
 
 test("the writes between BEGIN and COMMIT are one transaction", () => {

@@ -30,7 +30,10 @@ export function namedConnection(calls: readonly Call[], ways: Ways): Call | unde
 }
 
 /** The operations that some calls name, such as `hold` or `work resize`. */
-export function stepsSaidIn(calls: readonly Call[], labels: ReadonlyMap<Call, ReadLabel>): string[] {
+export function stepsSaidIn(
+  calls: readonly Call[],
+  labels: ReadonlyMap<Call, ReadLabel>,
+): string[] {
   const parts = calls.flatMap((call) => labels.get(call)?.reading.parts ?? []);
   return parts.map(({ verb, data }) => `${verb} ${data}`.trim());
 }
@@ -39,7 +42,11 @@ export function stepsSaidIn(calls: readonly Call[], labels: ReadonlyMap<Call, Re
  * The calls to ask about, each with the step that the request lacks.
  * @param said the operations of the request, and of all background jobs, which may take a step for the request
  */
-export function impliedSteps(calls: readonly Call[], said: readonly string[], ways: Ways): Map<Call, string> {
+export function impliedSteps(
+  calls: readonly Call[],
+  said: readonly string[],
+  ways: Ways,
+): Map<Call, string> {
   const isComment = (text: string): boolean =>
     text.includes("[]") || (splitLabel(text).statements[0]?.words === "" && text.includes("//"));
   const english = calls.filter(({ text, arrow }) => !isComment(text) && arrow !== "dotted");

@@ -81,7 +81,9 @@ function stepsNow(
 }
 
 function isValid({ attributes }: TypedStep, { system, task }: Assignment): boolean {
-  return Object.entries(attributes).every((pair) => attributeProblem(system.design ?? task, ...pair) === undefined);
+  return Object.entries(attributes).every(
+    (pair) => attributeProblem(system.design ?? task, ...pair) === undefined,
+  );
 }
 
 function areSame(a: readonly TypedStep[], b: readonly TypedStep[]): boolean {

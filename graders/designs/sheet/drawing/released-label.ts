@@ -9,7 +9,6 @@ import { PHRASES, SLOT, WRITE_STEP, WRITE_VERBS } from "../phrases/phrase-table.
 import { needsOperation } from "../reader/arrow.ts";
 import { inExactForm, type Pairs, splitAtBrackets } from "../reader/brackets.ts";
 
-
 import type { Call } from "./call.ts";
 
 import { type MessagePart, type ParsedMessage, printMessage } from "./step-label.ts";
@@ -32,8 +31,13 @@ const SLOTS: Readonly<Record<string, string>> = {
 const NO_NAME = /^(?:no|not|none|nothing|never|without|maybe|perhaps|later|todo|tbd)$/i;
 const WITH_DATA = ["read", "write", "delete", "work", ...WRITE_VERBS.keys()].join("|");
 const OPERATION = `(?:${WITH_DATA}) ${DATA_NAME}|call(?: ${DATA_NAME})*|send|deliver|ack|relay|hold|push`;
-const RELEASED_PHRASES = PHRASES.filter(({ pairs }) => !LATER_ATTRIBUTES.includes(pairs[0]?.[0] ?? "")).map(({ text, pairs }) => {
-  const source = text.replace(/^and /, "").replace(/\b(?:an?|the|of) /g, "(?:$&)?").replace(SLOT, (_, slot: string) => `(${SLOTS[slot]})`);
+const RELEASED_PHRASES = PHRASES.filter(
+  ({ pairs }) => !LATER_ATTRIBUTES.includes(pairs[0]?.[0] ?? ""),
+).map(({ text, pairs }) => {
+  const source = text
+    .replace(/^and /, "")
+    .replace(/\b(?:an?|the|of) /g, "(?:$&)?")
+    .replace(SLOT, (_, slot: string) => `(${SLOTS[slot]})`);
   return { pairs, pattern: new RegExp(`^,? (?:and )?${source}(?=$|[ ,])`, "i") };
 });
 const ONLY_OPERATION = new RegExp(`^(?:${OPERATION}|)$`, "iu");
@@ -122,7 +126,9 @@ const phrasedPart = memoized((text): MessagePart | undefined => {
   const all = exact.split(/(?=[ ,])/);
   for (let count = 0; count <= Math.min(MAX_OPERATION_WORDS, all.length - 1); count += 1) {
     const words = all.slice(0, count).join("");
-    const pairs = ONLY_OPERATION.test(words) ? pairsOf(count === 0 ? ` ${exact}` : exact.slice(words.length)) : undefined;
+    const pairs = ONLY_OPERATION.test(words)
+      ? pairsOf(count === 0 ? ` ${exact}` : exact.slice(words.length))
+      : undefined;
     if (pairs !== undefined) return { words, pairs };
   }
   return undefined;
@@ -131,18 +137,31 @@ const phrasedPart = memoized((text): MessagePart | undefined => {
 /** Takes the longest phrase off the start of a text, until nothing is left. */
 function pairsOf(text: string): Pairs | undefined {
   const pairs: Pairs[number][] = [];
-  for (let rest = text; rest !== ""; ) {
-    const found = RELEASED_PHRASES.map(({ pattern, pairs: stated }) => ({ stated, match: pattern.exec(rest) ?? [""] }));
+  for (let rest = text; rest !== "";) {
+    const found = RELEASED_PHRASES.map(({ pattern, pairs: stated }) => ({
+      stated,
+      match: pattern.exec(rest) ?? [""],
+    }));
     const [longest] = found.toSorted((a, b) => b.match[0].length - a.match[0].length);
     const [words = "", value = ""] = longest?.match ?? [];
     if (longest === undefined || words === "" || NO_NAME.test(value)) return undefined;
-    for (const [name, template] of longest.stated) pairs.push([name, template.replace(SLOT, value.replace(/^[a-z]\w*\./i, ""))]);
+    for (const [name, template] of longest.stated)
+      pairs.push([name, template.replace(SLOT, value.replace(/^[a-z]\w*\./i, ""))]);
     rest = rest.slice(words.length);
   }
-  const hasBadTime = pairs.some(([name, value]) => generalAttribute(name)?.[1].form === DURATION && /^[\d.]/.test(value) && !DURATION.test(value));
+  const hasBadTime = pairs.some(
+    ([name, value]) =>
+      generalAttribute(name)?.[1].form === DURATION &&
+      /^[\d.]/.test(value) &&
+      !DURATION.test(value),
+  );
   // Beside a client's key, `column` names that key's column, so a guard's column was dropped.
   const hasClientKey = new Map(pairs).get("key") === "caller";
-  return hasBadTime ? undefined : pairs.filter(([name], at) => !hasClientKey || name !== "column" || pairs[at - 1]?.[0] !== "guard");
+  return hasBadTime
+    ? undefined
+    : pairs.filter(
+        ([name], at) => !hasClientKey || name !== "column" || pairs[at - 1]?.[0] !== "guard",
+      );
 }
 
 function withoutSynonyms({ from, to, text }: Call): string {

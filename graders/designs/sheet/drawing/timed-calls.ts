@@ -64,7 +64,10 @@ function addTransactions(calls: Call[], labeled: readonly LabeledCall[]): void {
     const { transaction } = labeled[at] as LabeledCall;
     if (transaction === "begin") begin = call;
     if (begin?.from === call.from && begin.to === call.to)
-      calls[at] = { ...call, frames: [...call.frames, frameAt(begin.line, "critical", "transaction")] };
+      calls[at] = {
+        ...call,
+        frames: [...call.frames, frameAt(begin.line, "critical", "transaction")],
+      };
     if (transaction === "commit") begin = undefined;
   }
 }

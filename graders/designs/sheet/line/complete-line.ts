@@ -2,8 +2,7 @@ import { findName } from "../../text/names.ts";
 import { isLogic } from "../edit/box-roles.ts";
 import { readBoard } from "../edit/read-board.ts";
 import { PHRASES, SLOT } from "../phrases/phrase-table.ts";
-import { stemFor } from "../reader/tokenize.ts";
-import { isAccess, VERBS } from "../reader/verb-table.ts";
+import { isAccess, verbOf } from "../reader/verb-table.ts";
 import { applyLine } from "./apply-line.ts";
 import { ARROW } from "./find-ends.ts";
 import { namesIn } from "./new-names.ts";
@@ -132,7 +131,7 @@ function operationsFor(typed: string, place: LinePlace): Completion[] {
   const [first = ""] = begun.split(" ");
   if (begun === "") return [];
   const { work, providers } = place.subject.task;
-  const verbs = isAccess(VERBS.get(stemFor(first))?.means) ? [first] : ["write", "read", "delete"];
+  const verbs = isAccess(verbOf({ text: first })?.means) ? [first] : ["write", "read", "delete"];
   const operations = [
     ...verbs.flatMap((verb) => dataAt(place).map((data) => `${verb} ${data}`)),
     ..."send deliver relay call hold push reply".split(" "),

@@ -3,7 +3,7 @@ import { findName, isSameName } from "../../text/names.ts";
 import { phraseAt } from "../reader/match-phrase.ts";
 import { splitLabel } from "../reader/split-label.ts";
 import { type Token, tokenize } from "../reader/tokenize.ts";
-import { type Verb, VERBS } from "../reader/verb-table.ts";
+import { type Verb, verbOf } from "../reader/verb-table.ts";
 import { CONDITIONS, FUNCTION_WORDS } from "../reader/word-lists.ts";
 
 /** A box's name in a sentence. Several boxes may fit it. */
@@ -66,7 +66,7 @@ export function findNamedBoxes(
     return undefined;
   };
   const isVerb = (at: number): boolean =>
-    VERBS.has(tokens[at]?.stem ?? "") &&
+    verbOf(tokens[at]) !== undefined &&
     tokens[at]?.followsArticle === false &&
     tokens[at + 1]?.kind !== "operator" &&
     !BEFORE_BOX.has(tokens[at - 1]?.stem ?? "");
@@ -98,7 +98,7 @@ export function findNamedBoxes(
   return {
     subject: isSubject ? opening : undefined,
     unknownSubject: verbAt === undefined || verbAt === start ? "" : textOf(start, verbAt),
-    verb: VERBS.get(tokens[verbAt ?? -1]?.stem ?? ""),
+    verb: verbOf(tokens[verbAt ?? -1]),
     objects,
     label: isSubject ? line.replace(opening.words, "").replace(/^(?:the|an?)? +/i, "") : line,
   };

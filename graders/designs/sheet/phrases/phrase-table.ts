@@ -24,7 +24,7 @@ const TABLE = {
     with the client's idempotency key in {column} | key=caller, column={column} | idempotency key
     with the client's idempotency key | key=caller | idempotency key | request ID, client token, nonce, client-generated, key header, client sends key, client-supplied, client retries
     with a stored ID as idempotency key | key=row | idempotency key | event ID
-    with a new key for each attempt | key=fresh | | random idempotency key
+    with a new key for each attempt | key=fresh | | random idempotency key, fresh idempotency key, new idempotency key
     after looking for an earlier attempt | key=lookup | | check for duplicates
     without an idempotency key | key=none | | no idempotency key, not idempotent
     taking the key from field {column} | param={column}`,

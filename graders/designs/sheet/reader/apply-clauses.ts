@@ -7,22 +7,38 @@ import { CONTAINERS, FUNCTION_WORDS, NEGATING, TIMED } from "./word-lists.ts";
  * become one doubt.
  * @param isFirst whether the statement is the first of its label
  */
-export function applyClauses(statement: Statement, clauses: readonly Clause[], isFirst: boolean): void {
+export function applyClauses(
+  statement: Statement,
+  clauses: readonly Clause[],
+  isFirst: boolean,
+): void {
   for (const [at, clause] of clauses.entries()) {
     const previous = clauses[at - 1]?.end === clause.start ? clauses[at - 1] : undefined;
-    const before = statement.openIn({ start: statement.clauseAround(clause.start).start, end: clause.start });
-    const after = statement.openIn({ start: clause.end, end: statement.clauseAround(clause.end - 1).end });
+    const before = statement.openIn({
+      start: statement.clauseAround(clause.start).start,
+      end: clause.start,
+    });
+    const end = Math.min(
+      statement.clauseAround(clause.end - 1).end,
+      clauses[at + 1]?.start ?? Infinity,
+    );
+    const after = statement.openIn({ start: clause.end, end });
     const whole = { start: before[0] ?? clause.start, end: (after.at(-1) ?? clause.end - 1) + 1 };
-    const isHedge = (it: number): boolean => NEGATING.has(statement.stemAt(it)) || statement.is(it, "?");
+    const isHedge = (it: number): boolean =>
+      NEGATING.has(statement.stemAt(it)) || statement.is(it, "?");
 
     if (before.some(isHedge)) statement.doubt("words", whole);
     else if (clause.kind === "where") applyWhere(statement, clause);
     else if (after.some(isHedge)) statement.doubt("words", whole);
     // Retries always follow a failure, so "with 3 retries on failure" says no more than "with 3 retries".
-    else if (clause.kind === "timing" && previous?.names?.includes("retries")) ignoreOrDoubt(statement, clause);
-    else if (clause.kind === "timing" && isAboutOtherWords(statement, clause, before, isFirst)) statement.doubt("words", whole);
-    else if (clause.kind === "open-ended" && goesOn(statement, clause)) statement.doubt("words", whole);
-    else if (clause.kind === "bare-values" && before.some((it) => !isFiller(statement, it))) statement.doubt("condition", whole);
+    else if (clause.kind === "timing" && previous?.names?.includes("retries"))
+      ignoreOrDoubt(statement, clause);
+    else if (clause.kind === "timing" && isAboutOtherWords(statement, clause, before, isFirst))
+      statement.doubt("words", whole);
+    else if (clause.kind === "open-ended" && goesOn(statement, clause))
+      statement.doubt("words", whole);
+    else if (clause.kind === "bare-values" && before.some((it) => !isFiller(statement, it)))
+      statement.doubt("condition", whole);
     else clause.apply();
   }
 }
@@ -34,8 +50,15 @@ function applyWhere(statement: Statement, clause: Clause): void {
   if (!isJoined || !statement.isOpen(clause.end + 1)) return;
   const depth = statement.tokens[clause.end]?.depth ?? 0;
   let end = clause.end + 1;
-  while (statement.isOpen(end) && !(statement.is(end, ", ;") && statement.tokens[end]?.depth === depth)) end += 1;
-  statement.doubt("condition", { start: clause.end + Number(statement.is(clause.end, "and")), end });
+  while (
+    statement.isOpen(end) &&
+    !(statement.is(end, ", ;") && statement.tokens[end]?.depth === depth)
+  )
+    end += 1;
+  statement.doubt("condition", {
+    start: clause.end + Number(statement.is(clause.end, "and")),
+    end,
+  });
 }
 
 function ignoreOrDoubt(statement: Statement, clause: Clause): void {
@@ -47,15 +70,24 @@ function ignoreOrDoubt(statement: Statement, clause: Clause): void {
  * Whether a time or a condition may belong to other words than the step's operation: "write seats, released after 10
  * minutes", "retry after 5s", "even on a miss" or "publish cache miss event". After `+`, it may be about one part only.
  */
-function isAboutOtherWords(statement: Statement, clause: Clause, before: readonly number[], isFirst: boolean): boolean {
+function isAboutOtherWords(
+  statement: Statement,
+  clause: Clause,
+  before: readonly number[],
+  isFirst: boolean,
+): boolean {
   const next = statement.tokens[clause.end];
-  const isFollowed = next?.kind === "word" && statement.isOpen(clause.end) && !FUNCTION_WORDS.has(next.stem);
+  const isFollowed =
+    next?.kind === "word" && statement.isOpen(clause.end) && !FUNCTION_WORDS.has(next.stem);
   if (clause.start === 0) return !isFirst;
   if (isFollowed) return true;
   const isInHead = statement.clauseAround(clause.start).start <= statement.headAt;
   if (!isInHead) return before.some((it) => !statement.is(it, "and but then"));
-  const previous = statement.isOpen(clause.start - 1) ? statement.tokens[clause.start - 1] : undefined;
-  const takesTime = previous !== undefined && (TIMED.has(previous.stem) || previous.kind === "number");
+  const previous = statement.isOpen(clause.start - 1)
+    ? statement.tokens[clause.start - 1]
+    : undefined;
+  const takesTime =
+    previous !== undefined && (TIMED.has(previous.stem) || previous.kind === "number");
   return takesTime || (!isFirst && clause.names?.includes("after") !== true);
 }
 
@@ -65,7 +97,9 @@ function goesOn(statement: Statement, { end }: Span): boolean {
   if (last === undefined || next === undefined || !statement.isOpen(end)) return false;
   if (next.text === "(") return last.kind === "number" || next.start === last.end;
   if (next.kind === "mark") return next.text === "*";
-  return !FUNCTION_WORDS.has(next.stem) || (statement.is(end, "of and") && statement.isOpen(end + 1));
+  return (
+    !FUNCTION_WORDS.has(next.stem) || (statement.is(end, "of and") && statement.isOpen(end + 1))
+  );
 }
 
 function isFiller(statement: Statement, at: number): boolean {

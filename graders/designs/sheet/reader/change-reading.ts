@@ -36,23 +36,41 @@ interface OpenPart extends PrintedPart {
 }
 
 /** The label that a change makes of a doubtful label. The words of later doubts stay in it, and are asked about next. */
-export function applyChange(change: Change, label: string, reading: Reading, around: Surroundings): OfferedReading {
+export function applyChange(
+  change: Change,
+  label: string,
+  reading: Reading,
+  around: Surroundings,
+): OfferedReading {
   const { meaning, operation, pairs = [], isSplit = false } = change;
   const { statements } = splitLabel(label);
   const comment = withoutBrackets(label, statements.filter((it) => it.pairs !== undefined).length);
   const parts = changedParts(change, reading, statements, around);
-  if (parts.length === 0 && operation?.verb === "") return { answer: "", meaning, labels: [withComment("[]", comment)] };
+  if (parts.length === 0 && operation?.verb === "")
+    return { answer: "", meaning, labels: [withComment("[]", comment)] };
 
   const timing = new Map([...reading.timing, ...pairs.filter(([name]) => isTiming(name))]);
   const steps = isSplit ? parts.map((part) => [part]) : [parts];
-  const isJointOpen = !isSplit && reading.doubts.slice(1).some(({ about }) => about === "transaction");
-  const [first = "", ...others] = steps.map((step) => printWithOpenWords(step, timing, isJointOpen));
+  const isJointOpen =
+    !isSplit && reading.doubts.slice(1).some(({ about }) => about === "transaction");
+  const [first = "", ...others] = steps.map((step) =>
+    printWithOpenWords(step, timing, isJointOpen),
+  );
   const answer = steps.map((step) => printStep({ parts: step, timing })).join(", then ");
-  return { answer: answer === "[]" ? "" : answer, meaning, labels: [withComment(first, comment), ...others] };
+  return {
+    answer: answer === "[]" ? "" : answer,
+    meaning,
+    labels: [withComment(first, comment), ...others],
+  };
 }
 
 /** The reading's parts, with the change made in the part that has the first doubt. A plain call is no part. */
-function changedParts({ operation, further, pairs = [] }: Change, { parts, doubts: [first, ...later] }: Reading, statements: readonly WrittenStatement[], around: Surroundings): OpenPart[] {
+function changedParts(
+  { operation, further, pairs = [] }: Change,
+  { parts, doubts: [first, ...later] }: Reading,
+  statements: readonly WrittenStatement[],
+  around: Surroundings,
+): OpenPart[] {
   const changed: OpenPart[] = [];
   for (const [at, part] of parts.entries()) {
     const doubts = later.filter((it) => it.part === at);
@@ -63,26 +81,51 @@ function changedParts({ operation, further, pairs = [] }: Change, { parts, doubt
     const { verb, data } = operation ?? part;
     const attributes = new Map([...part.attributes, ...pairs.filter(([name]) => !isTiming(name))]);
     if (verb !== part.verb && part.verb !== "") attributes.delete("mode");
-    const left = doubts.filter((it) => operation === undefined || it.about !== "words" || !isOnlyName(it.words, data));
+    const left = doubts.filter(
+      (it) => operation === undefined || it.about !== "words" || !isOnlyName(it.words, data),
+    );
     if (operation?.verb !== "") changed.push(openPart({ verb, data, attributes }, left, around));
-    if (further !== undefined) changed.push(openPart({ ...further, attributes: new Map() }, [], around));
+    if (further !== undefined)
+      changed.push(openPart({ ...further, attributes: new Map() }, [], around));
   }
   return changed;
 }
 
 /** A part whose operation or data is still open stays as it was written. */
-function unchangedPart(part: ReadPart, doubts: readonly Doubt[], written: WrittenStatement | undefined, around: Surroundings): OpenPart {
-  if (doubts.every(({ about }) => about !== "operation" && about !== "data")) return openPart(part, doubts, around);
-  return { verb: "", data: "", attributes: new Map(written?.pairs), openWords: written?.words ?? "" };
+function unchangedPart(
+  part: ReadPart,
+  doubts: readonly Doubt[],
+  written: WrittenStatement | undefined,
+  around: Surroundings,
+): OpenPart {
+  if (doubts.every(({ about }) => about !== "operation" && about !== "data"))
+    return openPart(part, doubts, around);
+  return {
+    verb: "",
+    data: "",
+    attributes: new Map(written?.pairs),
+    openWords: written?.words ?? "",
+  };
 }
 
 function openPart(part: PrintedPart, doubts: readonly Doubt[], around: Surroundings): OpenPart {
-  const words = doubts.filter(({ about }) => about !== "transaction").map((it) => it.words);
+  const words = doubts
+    .filter(({ about }) => about !== "transaction")
+    .map(({ words: text }) => (startsStatement(text) ? `also ${text}` : text));
   const isNewData = isAccess(part.verb) && dataNamed(around, part.data) === undefined;
   return { ...part, isNewData, openWords: words.join(", ") };
 }
 
-function printWithOpenWords(parts: readonly OpenPart[], timing: ReadonlyMap<string, string>, isJointOpen: boolean): string {
+/** After a comma, a verb would start a further statement. */
+function startsStatement(words: string): boolean {
+  return splitLabel(`write rows, ${words}`).statements[0]?.words === "write rows";
+}
+
+function printWithOpenWords(
+  parts: readonly OpenPart[],
+  timing: ReadonlyMap<string, string>,
+  isJointOpen: boolean,
+): string {
   const texts = parts.map((part, at) => {
     const clauses = at === 0 ? takeClauses(new Map(timing), TIMING) : [];
     return printPart(part, [...clauses, part.openWords].filter(Boolean).join(", "));
@@ -106,6 +149,9 @@ function isOnlyName(words: string, data: string): boolean {
     ![CONDITIONS, LOGIC, NEGATING, STORAGE_TECHNIQUES, TECHNIQUES].some((it) => it.has(stem));
   return tokens.every(
     (it) =>
-      it.kind !== "duration" && it.kind !== "operator" && it.text.toLowerCase() !== "where" && isAboutData(it),
+      it.kind !== "duration" &&
+      it.kind !== "operator" &&
+      it.text.toLowerCase() !== "where" &&
+      isAboutData(it),
   );
 }

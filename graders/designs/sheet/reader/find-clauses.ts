@@ -15,7 +15,11 @@ const REPLY_ATTRIBUTES = new Set(["ttl", "browser", "route"]);
  * token wins.
  * @param verb the operation, or `call` or `reply` for a label without one
  */
-export function findClauses(statement: Statement, verb: string, columns: readonly string[]): Clause[] {
+export function findClauses(
+  statement: Statement,
+  verb: string,
+  columns: readonly string[],
+): Clause[] {
   const clauses: Clause[] = [];
   for (const at of statement.openIn()) {
     if (!statement.isOpen(at) || ignoreReason(statement, at)) continue;
@@ -35,23 +39,28 @@ function phraseClauseAt(statement: Statement, start: number, verb: string): Clau
   if (phrase === undefined) return undefined;
   const span = { start, end: phrase.end };
   const names = phrase.pairs.map(([name]) => name);
-  if (!statement.isAllOpen(span) || isPartOfName(statement, start, phrase.end, verb)) return undefined;
+  if (!statement.isAllOpen(span) || isPartOfName(statement, start, phrase.end, verb))
+    return undefined;
   if (verb === "reply" && !names.some((name) => REPLY_ATTRIBUTES.has(name))) return undefined;
   const isWhen = names.some((name) => name === "after" || (isTiming(name) && name !== "async"));
   const kind = isWhen ? "timing" : phrase.endsInSlot ? "open-ended" : "phrase";
   return { ...span, kind, names, apply: () => statement.state(phrase.pairs, span) };
 }
 
-/** In "the async job" and "read daily totals", the word describes a noun, and not the step. */
+/** In "the async job" and "read daily totals", the words do not say how the step runs. */
 function isPartOfName(statement: Statement, start: number, end: number, verb: string): boolean {
   if (end === start + 1 && statement.tokens[start]?.followsArticle === true) return true;
+  // In `GET link (cache miss)`, the words are the step's result.
+  if (start > 0 && statement.is(start, "cache") && statement.is(start + 1, "miss")) return true;
   const next = statement.tokens[end];
   if (!statement.is(start, "daily hourly nightly") || next?.kind !== "word") return false;
   return !CONDITIONS.has(next.stem) && phraseAt(statement.tokens, end, verb) === undefined;
 }
 
 function ignoreReason(statement: Statement, at: number): boolean {
-  const isReason = REASONS.some((stems) => stems.every((stem, n) => statement.stemAt(at + n) === stem));
+  const isReason = REASONS.some((stems) =>
+    stems.every((stem, n) => statement.stemAt(at + n) === stem),
+  );
   if (isReason) statement.ignore(at, statement.clauseAround(at).end);
   return isReason;
 }

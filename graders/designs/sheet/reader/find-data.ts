@@ -103,8 +103,7 @@ function knownNameAt(
 function prepositionOf(statement: Statement, { start }: Span): string {
   for (let at = start - 1; statement.isOpen(at) && statement.tokens[at]?.kind === "word"; at -= 1) {
     const stem = statement.stemAt(at);
-    if (FUNCTION_WORDS.has(stem) && !["this", "that", "all", "new"].includes(stem))
-      return stem;
+    if (FUNCTION_WORDS.has(stem) && !["this", "that", "all", "new"].includes(stem)) return stem;
   }
   return "";
 }

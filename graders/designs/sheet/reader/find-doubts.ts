@@ -1,4 +1,4 @@
-import { findName, nameWords } from "../../text/names.ts";
+import { findName, isPlural, nameWords } from "../../text/names.ts";
 import { dataNamed, mentionedData } from "./find-data.ts";
 import type { Surroundings } from "./reading.ts";
 import type { Span, Statement } from "./statement.ts";
@@ -35,7 +35,11 @@ export function findDoubts(
   const isSecondTable = (at: number): boolean =>
     tables.some(({ start }) => start === at && statement.tokens[at]?.depth === 0);
   // In "remove the holder from seats", the row stays.
-  const isDeletedColumn = (at: number): boolean => verb === "delete" && at === statement.headAt + 1 && findName(dataNamed(around, data)?.columns ?? [], statement.tokens[at]?.text ?? "") !== undefined;
+  const isDeletedColumn = (at: number): boolean =>
+    verb === "delete" &&
+    at === statement.headAt + 1 &&
+    findName(dataNamed(around, data)?.columns ?? [], statement.tokens[at]?.text ?? "") !==
+      undefined;
   for (const at of statement.openIn()) {
     if (!statement.isOpen(at)) continue;
     const matters =
@@ -46,7 +50,12 @@ export function findDoubts(
   }
 }
 
-function couldMatter(statement: Statement, at: number, verb: string, { kind: arrow }: Surroundings): boolean {
+function couldMatter(
+  statement: Statement,
+  at: number,
+  verb: string,
+  { kind: arrow }: Surroundings,
+): boolean {
   const { kind, stem, text, depth } = statement.tokens[at] as Token;
   // In "publish to the retry topic", the word only names the queue.
   if (arrow === "queue" && kind === "word" && statement.is(at - 1, "to into")) return false;
@@ -55,20 +64,31 @@ function couldMatter(statement: Statement, at: number, verb: string, { kind: arr
   if (TECHNIQUES.has(stem) || CONDITIONS.has(stem)) return true;
   // A queue's setting, such as `DelaySeconds=60` or `enable.auto.commit=true`.
   if ((arrow === "queue" || arrow === "delivery") && text === "=" && depth === 0) return true;
-  if (arrow === "delivery") return statement.is(at, "ack commit once each");
+  if (arrow === "delivery") return statement.is(at, "ack acknowledge commit once each all");
   // The label of a call to a server is its name, so "not" and "after" are part of that name.
-  if (["server", "client", "self"].includes(arrow) && !isAccess(verb)) return isAboutCaching(statement, at);
+  if (["server", "client", "self"].includes(arrow) && !isAccess(verb))
+    return isAboutCaching(statement, at);
   if (NEGATING.has(stem) || LOGIC.has(stem)) return true;
   if (verb === "call") return false;
   if (STORAGE_TECHNIQUES.has(stem) || statement.is(at, "where")) return true;
-  if (kind === "operator") return isAccess(verb) && depth === 0 && text !== "=";
+  if (kind === "operator") return isAccess(verb) && depth === 0;
   if (kind !== "word") return false;
-  return (verb === "write" && mayBeStatus(statement, at)) || isSecondVerb(statement, at, verb) || (isAccess(verb) && isJoinedToData(statement, at));
+  return (
+    (verb === "write" && mayBeStatus(statement, at)) ||
+    isSecondVerb(statement, at, verb) ||
+    (isAccess(verb) && isJoinedToData(statement, at))
+  );
 }
 
 /** In "write orders and payments" or "read seats and reserve one", an unknown word may be a further table or action. */
 function isJoinedToData(statement: Statement, at: number): boolean {
-  const follows = statement.is(at - 1, "and &") && (!statement.isOpen(at - 2) || statement.is(at - 2, "("));
+  const isListed =
+    statement.is(at - 1, ",") &&
+    at === statement.headAt + 3 &&
+    isPlural(statement.tokens[at]?.text ?? "");
+  const follows =
+    (isListed || statement.is(at - 1, "and &")) &&
+    (!statement.isOpen(at - 2) || statement.is(at - 2, "("));
   return follows && !CONTAINERS.has(statement.stemAt(at));
 }
 
@@ -78,8 +98,7 @@ function mayBeStatus(statement: Statement, at: number): boolean {
   if (kind !== "word" || CONTAINERS.has(stem) || statement.clauseAround(at).end !== at + 1)
     return false;
   const before = statement.stemAt(at - 1);
-  const isMarked =
-    statement.is(statement.headAt, "mark") && statement.tokens[at]?.depth === 0;
+  const isMarked = statement.is(statement.headAt, "mark") && statement.tokens[at]?.depth === 0;
   return isMarked || (/^\p{Lu}{3,}$/u.test(text) && ["to", "as", "(", "→", "->"].includes(before));
 }
 
@@ -93,7 +112,9 @@ function isSecondVerb(statement: Statement, at: number, verb: string): boolean {
   const words = nameWords(text);
   if (words.includes("and")) return words.some(isOther);
   const followsVerb = isAccess(verb) && at === statement.headAt + 1;
-  return !followsArticle && isOther(text) && (statement.is(at - 1, BEFORE_SECOND_VERB) || followsVerb);
+  return (
+    !followsArticle && isOther(text) && (statement.is(at - 1, BEFORE_SECOND_VERB) || followsVerb)
+  );
 }
 
 /** Whether a word about caching has a time beside it, or names the browser. */

@@ -54,7 +54,8 @@ export function phraseAt(
     const found = match(elements, tokens, at);
     if (found === undefined || found.end <= (best?.end ?? at)) continue;
     const filled = pairs.map(([name, value]) => [name, value.replace(SLOT, found.value)] as const);
-    const endsInSlot = ["column", "id", "number"].includes(elements.at(-1)?.slot ?? "") && pairs.length > 0;
+    const endsInSlot =
+      ["column", "id", "number"].includes(elements.at(-1)?.slot ?? "") && pairs.length > 0;
     best = { end: found.end, pairs: filled, endsInSlot };
   }
   return best;
@@ -137,7 +138,8 @@ function fillSlot(
 
 function countIn({ kind, text }: Token, slot: string): string | undefined {
   const isPercent = text.endsWith("%");
-  if (kind !== "number" || text.startsWith("-") || isPercent !== (slot === "percent")) return undefined;
+  if (kind !== "number" || text.startsWith("-") || isPercent !== (slot === "percent"))
+    return undefined;
   return isPercent || !text.includes(".") ? text.replaceAll(",", "") : undefined;
 }
 

@@ -107,9 +107,16 @@ function dataToOffer(words: string, around: Surroundings): string[] {
   const known = around.data.filter(({ isSynonym }) => isSynonym !== true);
   const tokens = tokenize(words);
   const isNoun = (token: Token): boolean =>
-    token.kind === "word" && token.depth === 0 && verbOf(token) === undefined && ![CONTAINERS, FUNCTION_WORDS, NEGATING].some((it) => it.has(token.stem));
-  const prefixes = tokens.filter(({ kind }) => kind === "key").map(({ text }) => text.replace(/:.*/, ""));
-  const nouns = [...tokens.filter(isNoun).map(({ text }) => text), ...prefixes].map((it) => dataName(it.toLowerCase()));
+    token.kind === "word" &&
+    token.depth === 0 &&
+    verbOf(token) === undefined &&
+    ![CONTAINERS, FUNCTION_WORDS, NEGATING].some((it) => it.has(token.stem));
+  const prefixes = tokens
+    .filter(({ kind }) => kind === "key")
+    .map(({ text }) => text.replace(/:.*/, ""));
+  const nouns = [...tokens.filter(isNoun).map(({ text }) => text), ...prefixes].map((it) =>
+    dataName(it.toLowerCase()),
+  );
   const names = [
     ...around.data.filter(({ name }) => includesName(words, name)).map(({ name }) => name),
     ...known
@@ -162,14 +169,20 @@ function conditions(doubt: Doubt, part: ReadPart, around: Surroundings): Change[
 /** In "as long as state is free", the comparison may be a condition or a new value. */
 function equalities({ words }: Doubt, { verb, attributes }: ReadPart): Change[] {
   for (const { start } of tokenize(words)) {
-    const { parts, doubts } = readLabel(`write rows where ${words.slice(start)}`, usualSurroundings("write"));
+    const { parts, doubts } = readLabel(
+      `write rows where ${words.slice(start)}`,
+      usualSurroundings("write"),
+    );
     const values = readColumnValues(parts[0]?.attributes.get("where"));
     if (values.length === 0 || doubts.length > 0) continue;
     const added = (name: string, meaning: string): Change => ({
       pairs: [[name, storeColumnValues([...readColumnValues(attributes.get(name)), ...values])]],
       meaning,
     });
-    return [added("where", "a condition on the row"), ...(verb === "write" ? [added("set", "a new value")] : [])];
+    return [
+      added("where", "a condition on the row"),
+      ...(verb === "write" ? [added("set", "a new value")] : []),
+    ];
   }
   return [];
 }
@@ -184,8 +197,7 @@ function statuses(
   const looksLikeStatus =
     /^(?:\p{Lu}{3,}|\p{L}+ed)$/u.test(value) || /\bas \p{L}+$/u.test(words) || value === "sent";
   if (verb !== "write" || !looksLikeStatus) return [];
-  const column =
-    dataNamed(around, data)?.columns.find(isStatusName) ?? "status";
+  const column = dataNamed(around, data)?.columns.find(isStatusName) ?? "status";
   const values = [...readColumnValues(attributes.get("set")), { column, value }];
   return [{ pairs: [["set", storeColumnValues(values)]], meaning: "the row's new status" }];
 }
@@ -204,11 +216,14 @@ function furtherParts({ words }: Doubt, part: ReadPart, around: Surroundings): C
   const said = tokenize(words.replace(/(?<=\p{Ll})(?=\p{Lu})/gu, " ")).map(
     (it) => verbOf(it)?.means,
   );
-  const otherVerb = around.operations.find((it) => isAccess(it) && it !== part.verb && said.includes(it));
-  const [, joined] = /^\(?(?:and|&) (\p{L}\w*)$/u.exec(words) ?? [];
+  const otherVerb = around.operations.find(
+    (it) => isAccess(it) && it !== part.verb && said.includes(it),
+  );
+  const [, joined] = /^(?:(?:and|&) |(?=\w+s$))(\p{L}\w*)$/u.exec(words) ?? [];
   const names = [...around.data.map(({ name }) => name), "outbox"];
   const otherData = names.filter((name) => name !== part.data && includesName(words, name));
-  if (otherData.length === 0 && otherVerb === undefined && joined !== undefined) otherData.push(joined);
+  if (otherData.length === 0 && otherVerb === undefined && joined !== undefined)
+    otherData.push(joined);
   const changes: Change[] = [];
   for (const data of otherData.length > 0 || otherVerb === undefined ? otherData : [part.data]) {
     const operation = { verb: otherVerb ?? part.verb, data };
@@ -220,7 +235,11 @@ function furtherParts({ words }: Doubt, part: ReadPart, around: Surroundings): C
       changes.push({ further: operation, isSplit: true, meaning: "both, as separate steps" });
     changes.push({ operation, meaning: "only this" });
   }
-  if (part.verb === "delete") changes.push({ operation: { verb: "write", data: part.data }, meaning: "changes the row, and keeps it" });
+  if (part.verb === "delete")
+    changes.push({
+      operation: { verb: "write", data: part.data },
+      meaning: "changes the row, and keeps it",
+    });
   return changes;
 }
 
@@ -234,7 +253,9 @@ function phrases(
   const tokens = tokenize(words);
   if (tokens.every(({ stem }) => NEGATING.has(stem)) || /!=|<>/.test(words)) return [];
   const searched = tokens.map(({ text }) => text).join(" ");
-  const columns = (dataNamed(around, data)?.columns ?? []).filter((it) => !isKeyName(it) || /key|idempot|dedup/i.test(words));
+  const columns = (dataNamed(around, data)?.columns ?? []).filter(
+    (it) => !isKeyName(it) || /key|idempot|dedup/i.test(words),
+  );
   const found = findPhrases(searched, { verb, data: "" }, columns, OFFERED_PHRASES);
   const clauses = found.flatMap(({ clause }) => withAmounts(clause, tokens));
   const isNegated = tokens.some(({ stem }) => NEGATING.has(stem));

@@ -114,7 +114,9 @@ function operatorAt(
     return isKnownColumn || statement.stemAt(end) === "null"
       ? { operator: isNegated ? "!=" : "=", end }
       : undefined;
-  return word !== "in" || statement.stemAt(end) === "(" ? { operator: isNegated ? `not ${word}` : word, end } : undefined;
+  return word !== "in" || statement.stemAt(end) === "("
+    ? { operator: isNegated ? `not ${word}` : word, end }
+    : undefined;
 }
 
 /** A bare word is a constant only for a status, or in capitals. Elsewhere it may be a variable, as in `owner = me`. */
@@ -123,7 +125,9 @@ export function constantIn(term: string, isStatus: boolean): string {
   const word = isQuoted ? term.slice(1, -1).trim().replaceAll(" ", "_") : term;
   if (!/^[\p{L}\p{M}\p{N}_.-]+$/u.test(word) || /^\.+$/.test(word)) return UNKNOWN_VALUE;
   if (!isQuoted && CONSTANTS.has(word.toLowerCase())) return word.toLowerCase();
-  const isVariable = /\.\p{L}/u.test(word) || /^(?:new|old|expected|current)_?\w*(?:status|state|timestamp)$/i.test(word);
+  const isVariable =
+    /\.\p{L}/u.test(word) ||
+    /^(?:new|old|expected|current)_?\w*(?:status|state|timestamp)$/i.test(word);
   const isConstant =
     isQuoted ||
     /^-?[\d.]+$/.test(word) ||

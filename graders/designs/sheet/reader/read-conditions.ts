@@ -20,7 +20,11 @@ export function readOpeningCondition(statement: Statement): void {
 }
 
 /** The condition in words that starts at a token, and runs to the end of its clause or its quotes. */
-export function conditionAt(statement: Statement, start: number, operation: string): Clause | undefined {
+export function conditionAt(
+  statement: Statement,
+  start: number,
+  operation: string,
+): Clause | undefined {
   const keyword = start + Number(statement.is(start, "only"));
   if (!CONDITIONS.has(statement.stemAt(keyword))) return undefined;
   // In "check if the seat is free", the step asks the question, and does not depend on its answer.
@@ -36,29 +40,43 @@ export function conditionAt(statement: Statement, start: number, operation: stri
   const mayBeGuard = (operation === "write" || operation === "delete") && !isAfterFailure;
   // Without a comma, nothing tells where a condition ends that stands before the operation.
   const holdsOperation = !statement.isAllOpen(span);
-  const apply = (): void => (mayBeGuard || holdsOperation ? statement.doubt("condition", span) : readBranch(statement, span));
-  return isAfterFailure ? { ...span, kind: "timing", names: ["branch"], apply } : { ...span, kind: "phrase", apply };
+  const apply = (): void =>
+    mayBeGuard || holdsOperation ? statement.doubt("condition", span) : readBranch(statement, span);
+  return isAfterFailure
+    ? { ...span, kind: "timing", names: ["branch"], apply }
+    : { ...span, kind: "phrase", apply };
 }
 
 /** `if "stock > 0"` is kept as text, whatever the text says. */
-function quotedConditionAt(statement: Statement, start: number, keyword: number): Clause | undefined {
+function quotedConditionAt(
+  statement: Statement,
+  start: number,
+  keyword: number,
+): Clause | undefined {
   const quoteStart = (statement.tokens[keyword]?.end ?? 0) + 1;
   const [quoted, words = ""] = /^"([^"]+)"/.exec(statement.text.slice(quoteStart)) ?? [];
   if (quoted === undefined || !statement.is(keyword, "if")) return undefined;
   const span = { start, end: statement.endOfText(quoteStart + quoted.length) };
-  return { ...span, kind: "phrase", apply: () => statement.addCondition(conditionValue(words), span) };
+  return {
+    ...span,
+    kind: "phrase",
+    apply: () => statement.addCondition(conditionValue(words), span),
+  };
 }
 
 function readBranch(statement: Statement, span: Span): void {
   const words = statement.textOf(span).replace(/^(?:only )?if /i, "");
   if (isFailure(statement, span)) statement.state([["branch", "failure"]], span);
-  else if (stemsIn(statement, span).some((stem) => MISSING.has(stem))) statement.doubt("condition", span);
+  else if (stemsIn(statement, span).some((stem) => MISSING.has(stem)))
+    statement.doubt("condition", span);
   else statement.addCondition(conditionValue(words), span);
 }
 
 function isFailure(statement: Statement, span: Span): boolean {
   const stems = stemsIn(statement, span);
-  const isNegated = stems.some((stem) => NEGATING.has(stem) || ["unless", "zero", "0"].includes(stem));
+  const isNegated = stems.some(
+    (stem) => NEGATING.has(stem) || ["unless", "zero", "0"].includes(stem),
+  );
   return !isNegated && FAILING.has(stems.at(-1) ?? "");
 }
 

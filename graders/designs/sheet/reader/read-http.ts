@@ -22,15 +22,24 @@ export function readIdempotencyHeader(statement: Statement): void {
     if (!isSameName(statement.textOf(span), "idempotency key")) continue;
     const before = statement.tokens[start - 1];
     const isPlain = before?.kind !== "word" || statement.is(start - 1, BEFORE_KEY);
-    const hasValue = statement.is(span.end, ": =") && !statement.is(span.end + 1, "new random fresh");
-    const isLast = statement.tokens[span.end] === undefined || statement.is(span.end, "header , ) }");
+    const hasValue =
+      statement.is(span.end, ": =") && !statement.is(span.end + 1, "new random fresh");
+    const isLast =
+      statement.tokens[span.end] === undefined || statement.is(span.end, "header , ) }");
     if (isPlain && (hasValue || isLast)) statement.state([["key", "caller"]], span);
   }
 }
 
 /** Reads a redirect's status, unless other words say how long the browser keeps the response. Returns whether the status decides. */
 export function readRedirect(statement: Statement): boolean {
-  const [start, ...others] = statement.openIn().filter((at) => REDIRECTS.has(statement.stemAt(at)) && (at === 0 || statement.is(at - 1, BEFORE_STATUS)) && !statement.is(at + 1, "items rows results"));
+  const [start, ...others] = statement
+    .openIn()
+    .filter(
+      (at) =>
+        REDIRECTS.has(statement.stemAt(at)) &&
+        (at === 0 || statement.is(at - 1, BEFORE_STATUS)) &&
+        !statement.is(at + 1, "items rows results"),
+    );
   if (start === undefined) return false;
   if (statement.attributes.has("browser") || statement.attributes.has("ttl")) {
     statement.read(start);
@@ -38,7 +47,9 @@ export function readRedirect(statement: Statement): boolean {
   }
   if (statement.doubts.length > 0) return false;
   const ttl = REDIRECTS.get(statement.stemAt(start)) ?? "";
-  const hasRival = others.some((at) => REDIRECTS.get(statement.stemAt(at)) !== ttl) || statement.is(start + 1, "or");
+  const hasRival =
+    others.some((at) => REDIRECTS.get(statement.stemAt(at)) !== ttl) ||
+    statement.is(start + 1, "or");
   const isClear = !hasRival && !ABOUT_CACHING.test(statement.text);
   if (isClear) statement.state([["browser", ttl]], { start, end: start + 1 });
   else statement.doubt("words", { start, end: statement.tokens.length });

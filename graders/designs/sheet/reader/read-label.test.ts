@@ -46,12 +46,27 @@ describe("a line with one reading needs no confirmation", () => {
       "write orders [column=status, guard=state, if=status = 'a' OR status = 'b', mode=update, set=status:x]",
     ],
     ["DELETE FROM orders WHERE id IN (1, 2)", "delete orders [if=id IN (1, 2)]"],
-    ["UPDATE seats SET state = 'held' WHERE state != 'deleted'", "write seats [if=state != 'deleted', mode=update, set=state:held]"],
-["UPDATE seats SET state = 'held' WHERE state != 'held'", "write seats [column=state, guard=state, if=state != 'held', mode=update, set=state:held]"],
-["UPDATE seats SET state = 'held' WHERE state IN ('free', 'held')", "write seats [if=state IN ('free', 'held'), mode=update, set=state:held]"],
-["DELETE FROM orders WHERE at < now() - interval '30 days'", "delete orders [if=at < now() - interval '30 days']"],
-["UPDATE orders SET total = price + tax, at = now() + interval '1 day' WHERE id = ? && status = 'read, then delete'", "write orders [mode=update, set=total:?&at:?, where=id:?&status:?]"],
-["read tweets where sent = false", "read tweets [where=sent:false]"],
+    [
+      "UPDATE seats SET state = 'held' WHERE state != 'deleted'",
+      "write seats [if=state != 'deleted', mode=update, set=state:held]",
+    ],
+    [
+      "UPDATE seats SET state = 'held' WHERE state != 'held'",
+      "write seats [column=state, guard=state, if=state != 'held', mode=update, set=state:held]",
+    ],
+    [
+      "UPDATE seats SET state = 'held' WHERE state IN ('free', 'held')",
+      "write seats [if=state IN ('free', 'held'), mode=update, set=state:held]",
+    ],
+    [
+      "DELETE FROM orders WHERE at < now() - interval '30 days'",
+      "delete orders [if=at < now() - interval '30 days']",
+    ],
+    [
+      "UPDATE orders SET total = price + tax, at = now() + interval '1 day' WHERE id = ? && status = 'read, then delete'",
+      "write orders [mode=update, set=total:?&at:?, where=id:?&status:?]",
+    ],
+    ["read tweets where sent = false", "read tweets [where=sent:false]"],
     [
       "BEGIN; INSERT INTO orders; INSERT INTO outbox; COMMIT",
       "write orders [mode=insert] + write outbox [mode=insert]",
@@ -66,7 +81,7 @@ describe("a line with one reading needs no confirmation", () => {
     ["SET link:{key} NX EX 60", "write links [guard=unique, mode=insert, ttl=60s]"],
     ["GET link:{key}", "read links"],
     ["GET user:{id}:feed", "read feeds"],
-    ["SET lock:seat:12 me NX PX 500", "write lock [guard=unique, mode=insert, ttl=500ms]"],
+    ["SET lock:job:12 me NX PX 500", "write lock [guard=unique, mode=insert, ttl=500ms]"],
     ["SETEX session:1 3600 token", "write session [ttl=3600s]"],
     ["ZINCRBY scores 10 player", "write scores [guard=atomic, mode=add]"],
     ["DEL link:abc", "delete links"],
@@ -78,11 +93,17 @@ describe("a line with one reading needs no confirmation", () => {
 
   test.each([
     ["API->DB: Get user by email", "read users"],
-["API->Redis: cache the link for 1 hour", "write links [ttl=1 hour]"],
-["API->Redis: MULTI; INCR hits:{ip}; INCR all:{day}; EXEC", "write hits [guard=atomic, mode=add] + write all [guard=atomic, mode=add]"],
-["API->DB: if it doesn't exist, insert links", "write links [if=it doesn't exist, mode=insert]"],
-["API->Stripe: call with 3 retries on failure", "call [retries=3]"],
-["Client->API: POST /pay Idempotency-Key: k-77", "[key=caller]"],
+    ["API->Redis: cache the link for 1 hour", "write links [ttl=1 hour]"],
+    [
+      "API->Redis: MULTI; INCR hits:{ip}; INCR all:{day}; EXEC",
+      "write hits [guard=atomic, mode=add] + write all [guard=atomic, mode=add]",
+    ],
+    [
+      "API->DB: if it doesn't exist, insert links",
+      "write links [if=it doesn't exist, mode=insert]",
+    ],
+    ["API->Stripe: call with 3 retries on failure", "call [retries=3]"],
+    ["Client->API: POST /pay Idempotency-Key: k-77", "[key=caller]"],
     ["API->DB: check if the user exists", "read users"],
     ["API->DB: read the user's feed", "read feeds"],
     ["API->DB: add the tweet to the feeds, except for celebrities", "write feeds [except=largest]"],

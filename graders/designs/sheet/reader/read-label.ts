@@ -27,13 +27,20 @@ import { isAccess, verbOf } from "./verb-table.ts";
 /** A spelling's attribute that says that all statements of the label are one transaction. */
 const IS_TRANSACTION = "isTransaction";
 
-const PLAIN_CALL: ReadPart = { verb: "", data: "", attributes: new Map(), index: 0, hasOwnVerb: false };
+const PLAIN_CALL: ReadPart = {
+  verb: "",
+  data: "",
+  attributes: new Map(),
+  index: 0,
+  hasOwnVerb: false,
+};
 
 /** Reads the label of a step. This is the only reader of steps: worksheets, the editor and interviews all use it. */
 export function readLabel(label: string, around: Surroundings): Reading {
   const { statements, comment } = splitLabel(label);
   const all: ReadStatement[] = [];
-  for (const written of statements) all.push(readStatement(written, all.findLast(isStep)?.verb, around));
+  for (const written of statements)
+    all.push(readStatement(written, all.findLast(isStep)?.verb, around));
 
   const parts: ReadPart[] = [];
   const timing = new Map<string, string>();
@@ -45,11 +52,16 @@ export function readLabel(label: string, around: Surroundings): Reading {
     const own = partOf(current, index, timing);
     const continued = continuesPart(parts.at(-1), current.verb, around) ? parts.pop() : undefined;
     const part = parts.length;
-    parts.push(continued ? { ...continued, index, attributes: new Map([...continued.attributes, ...own.attributes]) } : own);
+    parts.push(
+      continued
+        ? { ...continued, index, attributes: new Map([...continued.attributes, ...own.attributes]) }
+        : own,
+    );
     const gap = continued ? strayOperation(current, continued) : missingIn(current, around);
     if (gap === undefined) ignored.push(...statement.ignoredRuns());
     else doubts.push({ about: gap, words: current.leftover, part });
-    for (const doubt of statement.doubts) doubts.push({ about: doubt.about, words: statement.textOf(doubt), part });
+    for (const doubt of statement.doubts)
+      doubts.push({ about: doubt.about, words: statement.textOf(doubt), part });
   }
   const joint = openJoint(all);
   if (joint !== undefined) doubts.push({ about: "transaction", words: joint, part: 0 });
@@ -78,7 +90,8 @@ function partOf(read: ReadStatement, index: number, timing: Map<string, string>)
     if (isTiming(name)) timing.set(name, value);
     else if (name !== IS_TRANSACTION && name !== GUARD_COLUMN) attributes.set(name, value);
     // Beside a client's key, `column` names that key's column.
-    if (name === GUARD_COLUMN && statement.attributes.get("key") !== "caller") attributes.set("column", value);
+    if (name === GUARD_COLUMN && statement.attributes.get("key") !== "caller")
+      attributes.set("column", value);
   }
   if (read.isCachedByStatus && pairs.some(([name]) => name === "ttl")) attributes.delete("browser");
   for (const [name, value] of pairs) attributes.set(name, value);
@@ -87,41 +100,62 @@ function partOf(read: ReadStatement, index: number, timing: Map<string, string>)
 }
 
 /** In `publish order + payment` and in a plain call, the words after a joint are more of the same label. */
-function continuesPart(last: ReadPart | undefined, { operation, word }: ReadVerb, { kind }: Surroundings): boolean {
+function continuesPart(
+  last: ReadPart | undefined,
+  { operation, word }: ReadVerb,
+  { kind }: Surroundings,
+): boolean {
   if (last === undefined || isAccess(last.verb) || operation === "work") return false;
   return word === undefined ? kind !== "store" || last.verb !== "" : operation === last.verb;
 }
 
 /** No delivery can also delete, so `deliver + delete clicks` needs an answer. */
-function strayOperation({ statement, verb }: ReadStatement, continued: ReadPart): "words" | undefined {
+function strayOperation(
+  { statement, verb }: ReadStatement,
+  continued: ReadPart,
+): "words" | undefined {
   const namesOperation = verbOf(statement.tokens[0])?.form === "own" && verb.word === undefined;
-  return continued.hasOwnVerb && namesOperation && statement.doubts.length === 0 ? "words" : undefined;
+  return continued.hasOwnVerb && namesOperation && statement.doubts.length === 0
+    ? "words"
+    : undefined;
 }
 
 /** What a statement has to name and does not. Brackets without words are a plain call. */
-function missingIn({ written, verb, data }: ReadStatement, { kind, targetKind }: Surroundings): Doubt["about"] | undefined {
+function missingIn(
+  { written, verb, data }: ReadStatement,
+  { kind, targetKind }: Surroundings,
+): Doubt["about"] | undefined {
   const { words, pairs, joint } = written;
   const takesAttributes = kind === "self" || targetKind === "cdn";
-  const isPlainCall = words === "" && joint === "" && pairs !== undefined && (pairs.length === 0 || takesAttributes);
+  const isPlainCall =
+    words === "" && joint === "" && pairs !== undefined && (pairs.length === 0 || takesAttributes);
   if (verb.operation === undefined) return isPlainCall ? undefined : "operation";
   return data === undefined ? "data" : undefined;
 }
 
 /** The `BEGIN` or `COMMIT` that the label has without its counterpart, so that the transaction spans several lines. */
 function openTransaction(all: readonly ReadStatement[]): Reading["transaction"] {
-  const [begins, commits] = ["begin", "commit"].map((it) => all.some(({ verb }) => verb.operation === it));
+  const [begins, commits] = ["begin", "commit"].map((it) =>
+    all.some(({ verb }) => verb.operation === it),
+  );
   if (begins === commits) return undefined;
   return begins ? "begin" : "commit";
 }
 
 /** The joint between two writes, unless `+`, `BEGIN` or a phrase says that they are one transaction. */
 function openJoint(all: readonly ReadStatement[]): string | undefined {
-  const isWrite = ({ verb }: ReadStatement): boolean => verb.operation === "write" || verb.operation === "delete";
+  const isWrite = ({ verb }: ReadStatement): boolean =>
+    verb.operation === "write" || verb.operation === "delete";
   const first = all.findIndex(isWrite);
   const between = all.slice(first + 1, all.findLastIndex(isWrite) + 1);
   const commit = between.find(({ verb }) => verb.operation === "commit");
   if (commit !== undefined) return commit.written.words;
   const hasBegun = all.slice(0, first).some(({ verb }) => verb.operation === "begin");
-  const isStated = all.some(({ statement: { attributes } }) => attributes.has(IS_TRANSACTION) || attributes.get("commit") === "together");
-  return hasBegun || isStated ? undefined : between.find(({ written }) => written.joint !== "+")?.written.joint;
+  const isStated = all.some(
+    ({ statement: { attributes } }) =>
+      attributes.has(IS_TRANSACTION) || attributes.get("commit") === "together",
+  );
+  return hasBegun || isStated
+    ? undefined
+    : between.find(({ written }) => written.joint !== "+")?.written.joint;
 }

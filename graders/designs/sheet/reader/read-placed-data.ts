@@ -25,7 +25,12 @@ const MAX_ALIAS_LETTERS = 2;
  * The data at a fixed place: after kata's own verb, in SQL, or in a Redis key. Only there is an unknown name new data.
  * @param hasBrackets whether attributes in brackets follow, which mark `update rides` as kata's notation
  */
-export function readPlacedData(statement: Statement, { word, operation = "" }: ReadVerb, around: Surroundings, hasBrackets: boolean): string | undefined {
+export function readPlacedData(
+  statement: Statement,
+  { word, operation = "" }: ReadVerb,
+  around: Surroundings,
+  hasBrackets: boolean,
+): string | undefined {
   const access = { statement, operation, next: (word?.at ?? -1) + 1, around };
   let found = inKey(access);
   if (word === undefined) found ??= inIncrement(access) ?? wholeRest(access);
@@ -36,7 +41,8 @@ export function readPlacedData(statement: Statement, { word, operation = "" }: R
   statement.read(found.start, found.end);
   // In kata's own notation, a name keeps its spelling.
   const first = statement.tokens[access.next];
-  const isExact = word?.verb.form === "own" && first?.followsArticle === false && first.text === found.name;
+  const isExact =
+    word?.verb.form === "own" && first?.followsArticle === false && first.text === found.name;
   return isExact ? found.name : (knownAs(around, found.name) ?? found.name);
 }
 
@@ -47,7 +53,10 @@ function inKey({ statement, next, around }: Access): NamedData | undefined {
   const token = statement.tokens[start];
   if (token?.kind !== "key") return undefined;
   const segments = token.text.split(/:+/);
-  const isName = (segment: string): boolean => /^\p{L}[\p{L}_-]*$/u.test(segment) && !/(?:Id|_id)$/.test(segment) && !CONTAINERS.has(stemFor(segment));
+  const isName = (segment: string): boolean =>
+    /^\p{L}[\p{L}_-]*$/u.test(segment) &&
+    !/(?:Id|_id)$/.test(segment) &&
+    !CONTAINERS.has(stemFor(segment));
   const parameterAt = segments.findIndex((it, at) => at > 0 && !/^\p{L}[\p{L}_]*$/u.test(it));
   const suffix = parameterAt < 0 ? undefined : segments.slice(parameterAt).findLast(isName);
   const [prefix = segments[0] ?? "", ...others] = segments.filter(isName);
@@ -61,7 +70,9 @@ function inSql(access: Access): NamedData | undefined {
   const { statement, next } = access;
   if (statement.is(next - 1, "update")) {
     const name = nameAt(statement, next);
-    return name && statement.is(name.end, "set where") && !isStatusName(name.name) ? name : undefined;
+    return name && statement.is(name.end, "set where") && !isStatusName(name.name)
+      ? name
+      : undefined;
   }
   const keyword = sqlKeywordAt(access);
   const name = keyword === undefined ? undefined : nameAt(statement, keyword + 1);
@@ -74,7 +85,10 @@ function inSql(access: Access): NamedData | undefined {
 }
 
 function sqlKeywordAt({ statement, next }: Access): number | undefined {
-  if (statement.is(next - 1, "select")) return statement.openIn().find((at) => statement.is(at, "from") && statement.tokens[at]?.depth === 0);
+  if (statement.is(next - 1, "select"))
+    return statement
+      .openIn()
+      .find((at) => statement.is(at, "from") && statement.tokens[at]?.depth === 0);
   const isInsert = statement.is(next - 1, "insert upsert") && statement.is(next, "into");
   const isDelete = statement.is(next - 1, "delete") && statement.is(next, "from");
   return isInsert || isDelete ? next : undefined;
@@ -84,7 +98,9 @@ function sqlKeywordAt({ statement, next }: Access): number | undefined {
 function afterCommand({ statement, next, around }: Access): NamedData | undefined {
   const name = statement.tokens[next]?.kind === "word" ? nameAt(statement, next) : undefined;
   if (name === undefined || knownAs(around, name.name) !== undefined) return name;
-  return mentionedData(statement, around).some(({ start }) => start === name.end) ? undefined : name;
+  return mentionedData(statement, around).some(({ start }) => start === name.end)
+    ? undefined
+    : name;
 }
 
 /** `write links`, "write the link" and "write to links", but not "write the row". */
@@ -101,14 +117,19 @@ function afterOwnVerb(access: Access): NamedData | undefined {
 /** "update balance" may name a column. So `update` and `increment` name new data only before a clause or brackets. */
 function afterWriteVerb(access: Access, hasBrackets: boolean): NamedData | undefined {
   const { statement, next } = access;
-  if (!statement.is(next - 1, "update insert upsert increment") || statement.tokens[next]?.followsArticle) return undefined;
+  if (
+    !statement.is(next - 1, "update insert upsert increment") ||
+    statement.tokens[next]?.followsArticle
+  )
+    return undefined;
   const alone = wholeRest(access);
   if (alone !== undefined) {
     const isTable = statement.is(next - 1, "insert upsert") && !isGeneralWord(alone);
     return hasBrackets || isTable ? alone : undefined;
   }
   const name = singleName(access, next);
-  const hasClause = name !== undefined && [0, 1, 2].some((gap) => startsClause(access, name.end + gap));
+  const hasClause =
+    name !== undefined && [0, 1, 2].some((gap) => startsClause(access, name.end + gap));
   return hasClause ? name : undefined;
 }
 
@@ -129,9 +150,12 @@ function wholeRest({ statement, next }: Access): NamedData | undefined {
 /** A name of one word that is not itself the start of a clause or a comparison. */
 function singleName(access: Access, start: number): NamedData | undefined {
   const name = nameAt(access.statement, start);
-  if (name === undefined || access.statement.tokens[name.end]?.kind === "operator") return undefined;
+  if (name === undefined || access.statement.tokens[name.end]?.kind === "operator")
+    return undefined;
   const isGrammar = startsClause(access, start) || FUNCTION_WORDS.has(stemFor(name.name));
-  return (isGrammar && !startsClause(access, name.end)) || isFollowedByNoun(access, name) ? undefined : name;
+  return (isGrammar && !startsClause(access, name.end)) || isFollowedByNoun(access, name)
+    ? undefined
+    : name;
 }
 
 function startsClause({ statement, operation }: Access, at: number): boolean {
@@ -147,7 +171,8 @@ function isFollowedByNoun(access: Access, { end }: Span): boolean {
   const { statement, operation } = access;
   const next = statement.tokens[end];
   if (next?.kind !== "word" || !statement.isOpen(end) || startsClause(access, end)) return false;
-  const leadsToData = TARGET_AFTER[operation]?.includes(next.stem) === true && statement.isOpen(end + 1);
+  const leadsToData =
+    TARGET_AFTER[operation]?.includes(next.stem) === true && statement.isOpen(end + 1);
   return leadsToData || (!FUNCTION_WORDS.has(next.stem) && !NEGATING.has(next.stem));
 }
 

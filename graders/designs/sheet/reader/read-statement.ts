@@ -29,13 +29,20 @@ const MAX_BOX_WORDS = 5;
 const BEFORE_BOX = "to from in into at on via";
 
 /** Reads one statement. Without a verb of its own, it repeats the previous statement's access: `write posts + outbox`. */
-export function readStatement(written: WrittenStatement, previous: ReadVerb | undefined, around: Surroundings): ReadStatement {
+export function readStatement(
+  written: WrittenStatement,
+  previous: ReadVerb | undefined,
+  around: Surroundings,
+): ReadStatement {
   const statement = new Statement(written.words);
-  if (statement.tokens.length > MAX_TOKENS) statement.doubt("words", { start: 0, end: statement.tokens.length });
+  if (statement.tokens.length > MAX_TOKENS)
+    statement.doubt("words", { start: 0, end: statement.tokens.length });
   else readOpeningCondition(statement);
   readBoxNames(statement, around);
   const repeatsVerb = isAccess(previous?.operation) && isFurtherData(statement, around);
-  const verb: ReadVerb = repeatsVerb ? { operation: previous?.operation } : readVerb(statement, around);
+  const verb: ReadVerb = repeatsVerb
+    ? { operation: previous?.operation }
+    : readVerb(statement, around);
   statement.headAt = verb.word?.at ?? statement.openIn()[0] ?? 0;
   const operation = verb.operation ?? "";
   let data: string | undefined = verb.name ?? "";
@@ -73,13 +80,16 @@ function isFurtherData(statement: Statement, around: Surroundings): boolean {
   if (first === undefined || verbOf(first) === undefined)
     return !tokens.some((it) => it.depth === 0 && !it.followsArticle && verbOf(it)?.form === "own");
   if (["send", "relay", "ack", "commit", "exec"].includes(first.text.toLowerCase())) return false;
-  return second === undefined || (second.kind === "mark" && dataNamed(around, first.text) !== undefined);
+  return (
+    second === undefined || (second.kind === "mark" && dataNamed(around, first.text) !== undefined)
+  );
 }
 
 /** Takes what the verb itself says: the mode of `upsert`, or the TTL in `SETEX key 60` and "cache it for an hour". */
 function readVerbAttributes(statement: Statement, { word }: ReadVerb): void {
   if (word === undefined) return;
-  for (const [name, value] of Object.entries(word.verb.attributes)) statement.attributes.set(name, value);
+  for (const [name, value] of Object.entries(word.verb.attributes))
+    statement.attributes.set(name, value);
   const isCommand = statement.is(word.at, "setex expire");
   const at = statement.openIn().find((it) => {
     const kind = statement.tokens[it]?.kind;
@@ -88,7 +98,10 @@ function readVerbAttributes(statement: Statement, { word }: ReadVerb): void {
   });
   const amount = statement.tokens[at ?? -1];
   if (at !== undefined && amount !== undefined && !statement.is(at - 1, "*"))
-    statement.state([["ttl", amount.kind === "number" ? `${amount.text}s` : amount.text]], { start: at - Number(!isCommand), end: at + 1 });
+    statement.state([["ttl", amount.kind === "number" ? `${amount.text}s` : amount.text]], {
+      start: at - Number(!isCommand),
+      end: at + 1,
+    });
   else if (isCommand) statement.doubt("words", { start: word.at, end: word.at + 1 });
 }
 
@@ -100,7 +113,9 @@ function readBoxNames(statement: Statement, around: Surroundings): void {
     const isPlaced = hasPreposition || statement.is(start - 1, "call");
     const name = isPlaced || start === first ? boxNameAt(statement, start, around) : undefined;
     if (name === undefined) continue;
-    const isSubject = verbOf(statement.tokens[name.end]) !== undefined && verbOf(statement.tokens[start]) === undefined;
+    const isSubject =
+      verbOf(statement.tokens[name.end]) !== undefined &&
+      verbOf(statement.tokens[start]) === undefined;
     if (isPlaced || isSubject) statement.read(start - Number(hasPreposition), name.end);
   }
 }
@@ -113,7 +128,8 @@ function boxNameAt(statement: Statement, start: number, around: Surroundings): S
     const text = statement.textOf({ start, end });
     const endsInWord = statement.tokens[end - 1]?.kind !== "mark" || statement.is(end - 1, ")");
     if (!endsInWord || !names.some((name) => isSameName(name, text))) continue;
-    const isOther = dataNamed(around, text) !== undefined || around.providers.some((it) => isSameName(it, text));
+    const isOther =
+      dataNamed(around, text) !== undefined || around.providers.some((it) => isSameName(it, text));
     return isOther ? undefined : { start, end };
   }
   return undefined;

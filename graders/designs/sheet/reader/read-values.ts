@@ -11,7 +11,12 @@ const VERSION_COLUMN = /version|revision/i;
 const INSERTED = /^(?:\(([^()]*)\) ?)?values ?\(((?:[^()]|\([^()]*\))*)\)/i;
 
 /** The clause about a row's values that starts at a token of a read, a write or a delete. */
-export function valuesAt(statement: Statement, at: number, operation: string, columns: readonly string[]): Clause | undefined {
+export function valuesAt(
+  statement: Statement,
+  at: number,
+  operation: string,
+  columns: readonly string[],
+): Clause | undefined {
   const where = whereAt(statement, at, operation, columns);
   if (where !== undefined || operation === "delete") return where;
   const assigned = assignmentsAt(statement, at, operation, columns);
@@ -20,10 +25,18 @@ export function valuesAt(statement: Statement, at: number, operation: string, co
 }
 
 /** `SET a = 1, b = 2`. Without SET, only known columns count, since `score=12` may be any argument. At a read, they filter. */
-function assignmentsAt(statement: Statement, start: number, operation: string, columns: readonly string[]): Clause | undefined {
+function assignmentsAt(
+  statement: Statement,
+  start: number,
+  operation: string,
+  columns: readonly string[],
+): Clause | undefined {
   const hasSet = operation === "write" && statement.is(start, "set");
-  const list = statement.is(start, "(") ? undefined : comparisonsAt(statement, start + Number(hasSet), columns);
-  const isSetting = (it: Comparison): boolean => [TECHNIQUES, STORAGE_TECHNIQUES].some((words) => words.has(statement.stemAt(it.start)));
+  const list = statement.is(start, "(")
+    ? undefined
+    : comparisonsAt(statement, start + Number(hasSet), columns);
+  const isSetting = (it: Comparison): boolean =>
+    [TECHNIQUES, STORAGE_TECHNIQUES].some((words) => words.has(statement.stemAt(it.start)));
   const assigned: Comparison[] = [];
   for (const it of list?.hasOr === false ? list.comparisons : []) {
     if (!["=", "+="].includes(it.operator) || (!hasSet && isSetting(it))) break;
@@ -31,7 +44,8 @@ function assignmentsAt(statement: Statement, start: number, operation: string, c
   }
   const end = assigned.at(-1)?.end;
   if (end === undefined) return undefined;
-  const isColumn = ({ column, operator }: Comparison): boolean => operator === "+=" || isStatusName(column) || findName(columns, column) !== undefined;
+  const isColumn = ({ column, operator }: Comparison): boolean =>
+    operator === "+=" || isStatusName(column) || findName(columns, column) !== undefined;
   const counted = hasSet ? assigned : assigned.filter(isColumn);
   const apply = (): void => {
     statement.addValues(operation === "read" ? "where" : "set", counted);
@@ -43,7 +57,9 @@ function assignmentsAt(statement: Statement, start: number, operation: string, c
 
 /** A version that counts up, or a counter beside a new status, is bookkeeping and does not make the write an increment. */
 function isIncrement(assigned: readonly Comparison[]): boolean {
-  const adds = assigned.some(({ column, operator }) => operator === "+=" && !VERSION_COLUMN.test(column));
+  const adds = assigned.some(
+    ({ column, operator }) => operator === "+=" && !VERSION_COLUMN.test(column),
+  );
   return adds && assigned.every(({ value }) => value === UNKNOWN_VALUE);
 }
 
@@ -53,25 +69,43 @@ function insertedValuesAt(statement: Statement, start: number): Clause | undefin
   const [whole, names = "", values = ""] = INSERTED.exec(statement.text.slice(from)) ?? [];
   if (whole === undefined) return undefined;
   const end = statement.endOfText(from + whole.length);
-  const [columns = [], terms = []] = [names, values].map((list) => list.split(",").map((it) => it.trim()));
-  const isPaired = columns.length === terms.length && columns.every((it) => /^[\p{L}_]\w*$/u.test(it));
-  const pairs = columns.map((column, at) => ({ column, value: constantIn(terms[at] ?? "", false) }));
-  const apply = (): void => (isPaired ? statement.addValues("set", pairs) : statement.ignore(start, end));
+  const [columns = [], terms = []] = [names, values].map((list) =>
+    list.split(",").map((it) => it.trim()),
+  );
+  const isPaired =
+    columns.length === terms.length && columns.every((it) => /^[\p{L}_]\w*$/u.test(it));
+  const pairs = columns.map((column, at) => ({
+    column,
+    value: constantIn(terms[at] ?? "", false),
+  }));
+  const apply = (): void =>
+    isPaired ? statement.addValues("set", pairs) : statement.ignore(start, end);
   return { start, end, kind: "phrase", apply };
 }
 
 /** "with status sent", "status to SOLD", and "mark … as sent" if the table has a column `sent` or a status. */
-function statusAt(statement: Statement, start: number, columns: readonly string[]): Clause | undefined {
+function statusAt(
+  statement: Statement,
+  start: number,
+  columns: readonly string[],
+): Clause | undefined {
   const keyword = start + Number(statement.is(start, "with set"));
   const isMarked = statement.is(start, "as") && statement.is(statement.headAt, "mark");
   if (!isMarked && !statement.is(keyword, "status state")) return undefined;
   const at = keyword + (statement.is(keyword + 1, "to → ->") ? 2 : 1);
   const word = isLastValue(statement, at) ? (statement.tokens[at]?.text ?? "") : "";
   const flag = isMarked ? findName(columns, word) : undefined;
-  const column = isMarked ? (flag ?? columns.find(isStatusName)) : statement.tokens[keyword]?.text.toLowerCase();
+  const column = isMarked
+    ? (flag ?? columns.find(isStatusName))
+    : statement.tokens[keyword]?.text.toLowerCase();
   const value = flag === undefined ? constantIn(word, true) : "true";
   if (column === undefined || value === UNKNOWN_VALUE) return undefined;
-  return { start, end: at + 1, kind: "bare-values", apply: () => statement.addValues("set", [{ column, value }]) };
+  return {
+    start,
+    end: at + 1,
+    kind: "bare-values",
+    apply: () => statement.addValues("set", [{ column, value }]),
+  };
 }
 
 /** Whether a word can be a value that ends its clause. In "status moves from …", the word is a verb. */

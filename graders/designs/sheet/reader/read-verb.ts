@@ -117,7 +117,10 @@ function isCompound(statement: Statement, at: number): boolean {
   const isAction = ["lookup", "check", "read", "write", "update", "get", "set", "delete"].includes(
     statement.tokens[at + 1]?.text.toLowerCase() ?? "",
   );
-  return statement.is(at, "cache") && (statement.is(at + 1, "bust invalidate") || (isAction && !hasObject));
+  return (
+    statement.is(at, "cache") &&
+    (statement.is(at + 1, "bust invalidate") || (isAction && !hasObject))
+  );
 }
 
 /** Whether a first word such as "posts" names data: it is a plural, and no name follows. */

@@ -2,23 +2,44 @@ import { readColumnValues, UNKNOWN_VALUE } from "../../task/column-values.ts";
 import { includesName, isSameName } from "../../text/names.ts";
 import { conditionValue } from "./brackets.ts";
 import type { Clause } from "./clause.ts";
-import { type Comparison, type ComparisonList, comparisonsAt, isKeyName } from "./read-comparisons.ts";
+import {
+  type Comparison,
+  type ComparisonList,
+  comparisonsAt,
+  isKeyName,
+} from "./read-comparisons.ts";
 import type { Span, Statement } from "./statement.ts";
 
 /** The conditions on a step's row that start at a token: after `where`, or at a write also after "only if". */
-export function whereAt(statement: Statement, start: number, operation: string, columns: readonly string[]): Clause | undefined {
+export function whereAt(
+  statement: Statement,
+  start: number,
+  operation: string,
+  columns: readonly string[],
+): Clause | undefined {
   const isOnly = statement.is(start, "only");
   const keyword = start + Number(isOnly);
   // A read's "if" is a branch, and not a filter.
   const keywords = operation === "read" ? "where" : isOnly ? "where if when" : "where if";
-  const list = statement.is(keyword, keywords) ? comparisonsAt(statement, keyword + 1, columns) : undefined;
+  const list = statement.is(keyword, keywords)
+    ? comparisonsAt(statement, keyword + 1, columns)
+    : undefined;
   if (list === undefined) return undefined;
   const isCalledCondition = operation !== "read" && (isOnly || statement.is(keyword, "if"));
-  return { start, end: list.end, kind: "where", apply: () => applyConditions(statement, list, isCalledCondition) };
+  return {
+    start,
+    end: list.end,
+    kind: "where",
+    apply: () => applyConditions(statement, list, isCalledCondition),
+  };
 }
 
 /** Stores equalities by value, and any other condition as text. */
-function applyConditions(statement: Statement, list: ComparisonList, isCalledCondition: boolean): void {
+function applyConditions(
+  statement: Statement,
+  list: ComparisonList,
+  isCalledCondition: boolean,
+): void {
   const equal = list.hasOr ? [] : list.comparisons.filter(({ operator }) => operator === "=");
   const others = list.comparisons.filter((it) => !equal.includes(it));
   statement.addValues("where", equal);
@@ -34,14 +55,21 @@ function applyConditions(statement: Statement, list: ComparisonList, isCalledCon
  * Whether a condition that is no equality can keep a rival out, because the write changes its column so that it no longer
  * holds. `status != 'deleted'` still holds after `SET status = 'held'`. Without SET, only the words "only if" say so.
  */
-function keepsRivalOut(statement: Statement, comparison: Comparison, list: ComparisonList, isCalledCondition: boolean): boolean {
+function keepsRivalOut(
+  statement: Statement,
+  comparison: Comparison,
+  list: ComparisonList,
+  isCalledCondition: boolean,
+): boolean {
   const { column, operator, value } = comparison;
   const changed = readColumnValues(statement.attributes.get("set"));
   const next = changed.find((it) => isSameName(it.column, column))?.value;
   if (changed.length === 0) return isCalledCondition && !isKeyName(column);
   if (next === undefined || next === UNKNOWN_VALUE) return next !== undefined;
   if (operator === "!=" || operator === "<>") return !list.hasOr && isSameName(next, value);
-  const rivals = list.hasOr ? list.comparisons.filter((it) => isSameName(it.column, column)) : [comparison];
+  const rivals = list.hasOr
+    ? list.comparisons.filter((it) => isSameName(it.column, column))
+    : [comparison];
   const isListed = rivals.some((it) => includesName(sourceOf(statement, it), next));
   return operator === "not in" ? isListed : !isListed;
 }

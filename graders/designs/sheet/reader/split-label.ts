@@ -55,9 +55,13 @@ function statementsIn(text: string, pairs: Pairs | undefined): WrittenStatement[
   let [start, joint, hasVerb] = [0, "", false];
   const quotes = [...text.matchAll(QUOTED_VALUE)];
   // A verb in an opening condition is not the statement's own: "if it does not exist, insert links".
-  const opening = CONDITIONS.has(tokens[0]?.stem ?? "") ? tokens.findIndex((it) => it.text === ",") : -1;
+  const opening = CONDITIONS.has(tokens[0]?.stem ?? "")
+    ? tokens.findIndex((it) => it.text === ",")
+    : -1;
   for (const [at, token] of tokens.entries()) {
-    const isQuoted = quotes.some(({ index, 0: quote }) => index < token.start && token.start < index + quote.length);
+    const isQuoted = quotes.some(
+      ({ index, 0: quote }) => index < token.start && token.start < index + quote.length,
+    );
     if (token.depth > 0 || token.start < start || at < opening || isQuoted) continue;
     const isPlus = token.text === "+" && isJoiningPlus(text, tokens, at, hasVerb);
     const next = isPlus ? at + 1 : hasVerb ? verbAfterJoints(tokens, at) : undefined;
@@ -71,7 +75,7 @@ function statementsIn(text: string, pairs: Pairs | undefined): WrittenStatement[
   return [...statements, { words: text.slice(start).trim(), pairs, joint }];
 }
 
-/** A `+` is no joint in "C++", in `count = count + n`, or in a phrase. */
+/** A `+` is no joint in "C++", in "100+ rows", in `count = count + n`, or in a phrase. */
 function isJoiningPlus(
   text: string,
   tokens: readonly Token[],
@@ -83,14 +87,19 @@ function isJoiningPlus(
     return false;
   if (phraseAt(tokens, at, "write") !== undefined || isSum(text, tokens, at)) return false;
   const hasSpaces = text[plus.start - 1] === " " && text[plus.end] === " ";
-  return hasSpaces || (hasVerb && text[plus.start - 1] !== "+");
+  return (
+    hasSpaces || (hasVerb && text[plus.start - 1] !== "+" && tokens[at - 1]?.kind !== "number")
+  );
 }
 
 /** In `total = price + tax` and `now() + interval '1 day'`, a `+` follows a variable or a function in a value. */
 function isSum(text: string, tokens: readonly Token[], at: number): boolean {
-  const isOperand = /[=<>] ?(?!true |false |null )\p{L}[\w.]*(?:\(\))? ?$/iu.test(text.slice(0, tokens[at]?.start));
+  const isOperand = /[=<>] ?(?!true |false |null )\p{L}[\w.]*(?:\(\))? ?$/iu.test(
+    text.slice(0, tokens[at]?.start),
+  );
   const next = tokens[at + 1]?.text.toLowerCase() ?? "";
-  const startsStep = next === "outbox" || (isStatementVerb(tokens, at + 1) && tokens[at + 2]?.kind === "word");
+  const startsStep =
+    next === "outbox" || (isStatementVerb(tokens, at + 1) && tokens[at + 2]?.kind === "word");
   return next === "interval" || (isOperand && !startsStep);
 }
 

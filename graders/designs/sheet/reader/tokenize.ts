@@ -89,7 +89,9 @@ export const stemFor: (word: string) => string = memoized((word) => {
 });
 
 /** The stems of a list of words, which spaces separate. */
-export const stemSet: (words: string) => ReadonlySet<string> = memoized((words) => new Set(words.trim().split(/\s+/).map(stemFor)));
+export const stemSet: (words: string) => ReadonlySet<string> = memoized(
+  (words) => new Set(words.trim().split(/\s+/).map(stemFor)),
+);
 
 function inPlainDigits(duration: string): string {
   return duration

@@ -68,7 +68,15 @@ export const VERB_ROWS: readonly Row[] = [
 /** A command is found only as it is spelled, so that "expires" is no command. Any other verb is found by its stem. */
 const VERBS: ReadonlyMap<string, Verb> = new Map(
   VERB_ROWS.flatMap(([means, form, words, attributes = {}]) =>
-    words.split(" ").map((word) => [form === "command" ? word.toUpperCase() : stemFor(word), { means, form, attributes }] as const),
+    words
+      .split(" ")
+      .map(
+        (word) =>
+          [
+            form === "command" ? word.toUpperCase() : stemFor(word),
+            { means, form, attributes },
+          ] as const,
+      ),
   ),
 );
 

@@ -5,7 +5,7 @@ import { stemSet } from "./tokenize.ts";
 /** Words that negate or hedge. No phrase in the same clause is read. */
 export const NEGATING: ReadonlySet<string> = stemSet(`
   not non never without hardly seldom skip avoid disable maybe perhaps possibly optionally later someday
-  todo tbd or either overkill unnecessary`);
+  todo tbd or either overkill unnecessary neither nor ideally could would`);
 
 /** Words that start a condition. */
 export const CONDITIONS: ReadonlySet<string> = stemSet("if unless when whenever upon");
@@ -27,7 +27,7 @@ export const STORAGE_TECHNIQUES: ReadonlySet<string> = stemSet(`
   ttl expiry expiration forever unique atomic atomically lock lease cas occ optimistic pessimistic conditional
   conditionally conditionexpression transaction tx txn quorum replica leader master batch buffer shard partition outbox
   coalesce singleflight xx nx uuid snowflake lua eval evalsha pending fencing duplicate conflict absent miss join
-  condition ignore updlock modify soft`);
+  condition ignore updlock modify soft primary consistent serializable behind share effort precondition expect expire`);
 
 /** Words that take a time of their own, as in "retry after 5s". */
 export const TIMED: ReadonlySet<string> = stemSet(
