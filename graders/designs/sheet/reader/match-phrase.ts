@@ -61,6 +61,11 @@ export function phraseAt(
   return best;
 }
 
+/** Whether a token is part of a phrase that starts before it. */
+export function isInPhrase(tokens: readonly Token[], at: number, verb: string): boolean {
+  return tokens.slice(0, at).some((_, start) => (phraseAt(tokens, start, verb)?.end ?? 0) > at);
+}
+
 function allPatterns(): Pattern[] {
   const patterns: Pattern[] = [];
   for (const { text, pairs, verbs } of PHRASES) {

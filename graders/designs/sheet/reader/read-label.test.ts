@@ -146,6 +146,8 @@ describe("a line with one reading needs no confirmation", () => {
     ["API->Auth: get the daily report", ""],
     ["API->Auth: check if the user is banned", ""],
     ["API->API: Compute MD5(url)", ""],
+["Client->API: balanced by the client", "[spread=client]"],
+["API-->Client: cached in the client for 10s", "[browser=10s]"],
     ["API-->Client: 302, cached in the browser for 1 year", "[browser=1 year]"],
     ["API-->Client: 301 Moved Permanently", "[browser=forever]"],
     ["API-->Client: 301, Cache-Control: max-age=60", "[browser=60s]"],

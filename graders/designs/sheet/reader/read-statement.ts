@@ -3,6 +3,7 @@ import { applyClauses } from "./apply-clauses.ts";
 import { findClauses } from "./find-clauses.ts";
 import { dataNamed, mentionedData, onlyData, readKnownData } from "./find-data.ts";
 import { findDoubts } from "./find-doubts.ts";
+import { isInPhrase } from "./match-phrase.ts";
 import { readOpeningCondition } from "./read-conditions.ts";
 import { readIdempotencyHeader, readRedirect } from "./read-http.ts";
 import { readPlacedData } from "./read-placed-data.ts";
@@ -112,7 +113,8 @@ function readBoxNames(statement: Statement, around: Surroundings): void {
     const hasPreposition = statement.is(start - 1, BEFORE_BOX);
     const isPlaced = hasPreposition || statement.is(start - 1, "call");
     const name = isPlaced || start === first ? boxNameAt(statement, start, around) : undefined;
-    if (name === undefined) continue;
+    // With a box called Browser, "cached in the browser" is still a phrase.
+    if (name === undefined || isInPhrase(statement.tokens, start, "call")) continue;
     const isSubject =
       verbOf(statement.tokens[name.end]) !== undefined &&
       verbOf(statement.tokens[start]) === undefined;

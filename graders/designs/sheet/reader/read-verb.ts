@@ -2,7 +2,7 @@ import { findName } from "../../text/names.ts";
 import { wordsOf } from "../../text/words.ts";
 import type { ArrowKind } from "./arrow.ts";
 import { mentionedData } from "./find-data.ts";
-import { phraseAt } from "./match-phrase.ts";
+import { isInPhrase, phraseAt } from "./match-phrase.ts";
 import type { Surroundings } from "./reading.ts";
 import type { Statement } from "./statement.ts";
 import { stemFor } from "./tokenize.ts";
@@ -161,14 +161,8 @@ function followsOtherAction(statement: Statement, word: Word, around: Surroundin
     ["for", "per"].includes(statement.stemAt(statement.clauseAround(start).start));
   return mentionedData(statement, around).some(
     ({ start }) =>
-      start > first && start < word.at && !isEachClause(start) && !isInPhrase(statement, start),
+      start > first && start < word.at && !isEachClause(start) && !isInPhrase(statement.tokens, start, "write"),
   );
-}
-
-function isInPhrase({ tokens }: Statement, at: number): boolean {
-  return tokens
-    .slice(0, at + 1)
-    .some((_, start) => (phraseAt(tokens, start, "write")?.end ?? 0) > at);
 }
 
 function atQueue(statement: Statement, word: Word | undefined): ReadVerb {
