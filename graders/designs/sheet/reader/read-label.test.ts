@@ -9,11 +9,12 @@ function expectReading(line: string, expected: string) {
 
 describe("a line with one reading needs no confirmation", () => {
   test.each([
+    ["update audits", "write audits [mode=update]"],
     ["insert into links", "write links [mode=insert]"],
     ["INSERT INTO app.clicks (id, at)", "write clicks [mode=insert]"],
     [
       "INSERT INTO orders (id, status) VALUES (?, 'new') ON CONFLICT (id) DO NOTHING",
-      "write orders [guard=unique, mode=insert, set=id:?&status:new]",
+      "write orders [column=id, guard=unique, mode=insert, set=id:?&status:new]",
     ],
     ["insert into users on conflict do update", "write users [mode=overwrite]"],
     [
@@ -86,6 +87,7 @@ describe("a line with one reading needs no confirmation", () => {
     ["ZINCRBY scores 10 player", "write scores [guard=atomic, mode=add]"],
     ["DEL link:abc", "delete links"],
     ["PUBLISH chat:1 hello", "send"],
+    ["SETNX with 10s TTL", "write links [guard=unique, mode=insert, ttl=10s]"],
     ["Check cache", "read links"],
     ["Cache lookup", "read links"],
     ["Cache the result (TTL: 60s)", "write links [ttl=60s]"],
@@ -146,8 +148,8 @@ describe("a line with one reading needs no confirmation", () => {
     ["API->Auth: get the daily report", ""],
     ["API->Auth: check if the user is banned", ""],
     ["API->API: Compute MD5(url)", ""],
-["Client->API: balanced by the client", "[spread=client]"],
-["API-->Client: cached in the client for 10s", "[browser=10s]"],
+    ["Client->API: balanced by the client", "[spread=client]"],
+    ["API-->Client: cached in the client for 10s", "[browser=10s]"],
     ["API-->Client: 302, cached in the browser for 1 year", "[browser=1 year]"],
     ["API-->Client: 301 Moved Permanently", "[browser=forever]"],
     ["API-->Client: 301, Cache-Control: max-age=60", "[browser=60s]"],

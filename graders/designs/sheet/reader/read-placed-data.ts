@@ -1,4 +1,5 @@
 import { DATA_NAME } from "../../text/data-name.ts";
+import { isPlural } from "../../text/names.ts";
 import { knownAs, mentionedData, type NamedData, TARGET_AFTER } from "./find-data.ts";
 import { phraseAt } from "./match-phrase.ts";
 import { isStatusName } from "./read-comparisons.ts";
@@ -96,7 +97,9 @@ function sqlKeywordAt({ statement, next }: Access): number | undefined {
 
 /** A Redis command's first argument. In `MGET latest prices` and `EXPIRE 60`, that is no key. */
 function afterCommand({ statement, next, around }: Access): NamedData | undefined {
-  const name = statement.tokens[next]?.kind === "word" ? nameAt(statement, next) : undefined;
+  const isWord =
+    statement.tokens[next]?.kind === "word" && !FUNCTION_WORDS.has(statement.stemAt(next));
+  const name = isWord ? nameAt(statement, next) : undefined;
   if (name === undefined || knownAs(around, name.name) !== undefined) return name;
   return mentionedData(statement, around).some(({ start }) => start === name.end)
     ? undefined
@@ -114,7 +117,7 @@ function afterOwnVerb(access: Access): NamedData | undefined {
   return isVague && !isExact ? undefined : { ...name, start: next };
 }
 
-/** "update balance" may name a column. So `update` and `increment` name new data only before a clause or brackets. */
+/** "update balance" may name a column. So `update` and `increment` name new data only in the plural, or before a clause or brackets. */
 function afterWriteVerb(access: Access, hasBrackets: boolean): NamedData | undefined {
   const { statement, next } = access;
   if (
@@ -124,7 +127,8 @@ function afterWriteVerb(access: Access, hasBrackets: boolean): NamedData | undef
     return undefined;
   const alone = wholeRest(access);
   if (alone !== undefined) {
-    const isTable = statement.is(next - 1, "insert upsert") && !isGeneralWord(alone);
+    const isTable =
+      (statement.is(next - 1, "insert upsert") || isPlural(alone.name)) && !isGeneralWord(alone);
     return hasBrackets || isTable ? alone : undefined;
   }
   const name = singleName(access, next);

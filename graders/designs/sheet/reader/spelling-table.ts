@@ -9,7 +9,8 @@ export const SPELLINGS: Readonly<Record<string, string>> = {
     nx | guard=unique, mode=insert
     only? if it? is? absent | guard=unique, mode=insert
     only? if it? does? is? not already? exist/present | guard=unique, mode=insert
-    on conflict {column}? do nothing | guard=unique, mode=insert
+    on conflict do nothing | guard=unique, mode=insert
+    on conflict {column} do nothing | guard=unique, column={column}, mode=insert
     on conflict {column}? do update | mode=overwrite
     on duplicate key update | mode=overwrite
     with? short hash as key | id=short-hash
@@ -65,6 +66,7 @@ export const SPELLINGS: Readonly<Record<string, string>> = {
     and? retry up? to? {number} times | retries={number}
     with? up to {number} retries | retries={number}
     with? max? retries =/: {number} | retries={number}
+    and? retry twice | retries=2
     with? not retry | retries=0
     with? {column} as idempotency key | key=by:{column}
     with? idempotency key =/:? {id} | key=by:{id}

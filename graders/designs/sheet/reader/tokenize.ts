@@ -106,6 +106,8 @@ function spelledDuration(text: string, unit: Token, before: Token | undefined): 
   if (unit.kind !== "word" || name.length < 3 || !TIME_UNITS.has(name)) return undefined;
   const word = before?.text.toLowerCase() ?? "";
   const count = word === "half" ? 0.5 : SPELLED_NUMBERS.indexOf(word) + 1;
+  // "four" in "twenty-four hours" is not the whole number.
+  if (/(?:ty|hundred)[ -]$/i.test(text.slice(0, before?.start))) return undefined;
   if (before !== undefined && count > 0)
     return { ...unit, kind: "duration", text: `${count} ${name}`, start: before.start };
   const [article] = /\ban? $/i.exec(text.slice(0, unit.start)) ?? [];
