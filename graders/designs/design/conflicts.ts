@@ -13,7 +13,7 @@ export function hasRetryKey({ attributes }: Hop): boolean {
 
 /** The writes that say that they stop on a conflict, and then skip this step. */
 export function stopsBefore(step: Hop, hops: readonly Hop[]): Hop[] {
-  const stated = hops.filter(({ attributes }) => attributes.onConflict === "stop");
+  const stated = hops.filter(({ attributes }) => attributes["onConflict"] === "stop");
   const stops = hops.filter(
     (hop) => hop.verb === "write" && !goesOn(hop) && stated.some((it) => isOneMessage(it, hop)),
   );

@@ -91,7 +91,7 @@ test.each([
 
 test("the remark about `;` is made once, on the first line that has one", () => {
   const put = "API->>DB: write rows [] first; or not\nAPI->>Worker: log it; or not";
-  const once = judgeToy({ put: put.split("\n")[0] }).remarks;
+  const once = judgeToy({ put: put.split("\n")[0]! }).remarks;
   expect(once).toMatchObject([{ rule: "step-needs-escapes" }]);
   expect(judgeToy({ put }).remarks).toEqual(once);
 });

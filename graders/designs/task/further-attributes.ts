@@ -101,7 +101,7 @@ const WHERE: Attribute = {
 };
 
 /** What follows a step that finds a duplicate, or whose condition changes no row. */
-export const ON_CONFLICT: Attribute = {
+const ON_CONFLICT: Attribute = {
   ask: "What happens if this step finds a duplicate, or changes no row?",
   choices: {
     stop: "It stops there, and skips the later steps",
@@ -117,7 +117,7 @@ const AFTER: Attribute = {
 };
 
 /** Whom a fan-out leaves out. */
-export const EXCEPT: Attribute = {
+const EXCEPT: Attribute = {
   ask: "Does this fan-out leave anybody out?",
   choices: {
     largest: "It leaves out the accounts with the most followers",

@@ -11,9 +11,9 @@ function paramsOf({ design }: WorksheetReport, rule: string): unknown {
 
 /** What a user sees of a grade. */
 function gradeOf(slug: string, changes: Changes) {
-  const { design, score } = gradeChanged(slug, changes, OPTIONS);
+  const { design, total } = gradeChanged(slug, changes, OPTIONS);
   const states = design!.challenges.map(({ id, state }) => `${id} ${state}`);
-  return { score, states, gates: design!.missedGates, questions: design!.questions.length };
+  return { total, states, gates: design!.missedGates, questions: design!.questions.length };
 }
 
 describe("a deadline", () => {
@@ -49,8 +49,8 @@ describe("a deadline", () => {
       const retry = `opt failure\nFan-out->>Kafka: send [ack=stored${after}]\n${delivery}\nend`;
       return gradeEdited("twitter", { edits: [[delivery, `${delivery}\n${retry}`]] }, OPTIONS);
     };
-    const { score, design } = withRetry(", after=10m");
-    expect([score, design!.missedGates]).toEqual([withRetry("").score, []]);
+    const { total, design } = withRetry(", after=10m");
+    expect([total, design!.missedGates]).toEqual([withRetry("").total, []]);
   });
 });
 
@@ -107,7 +107,7 @@ describe("a hold of seats", () => {
   });
 
   test("with a stored expiry may be tidied up by any timer", () => {
-    const { requests } = reserving(`${REPLY}\nBooking service${RELEASE}, after=1h]`);
+    const { requests = {} } = reserving(`${REPLY}\nBooking service${RELEASE}, after=1h]`);
     expect(blockingFindings("ticket-booking", { requests })).toEqual([]);
   });
 

@@ -13,7 +13,7 @@ const exactLabel = memoized((words): string => {
   if (/^(?:on )?(?:an? )?(?:cache )?hit$/.test(words)) return "hit";
   const tokens = tokenize(words);
   const phrase = phraseAt(tokens, 0, "read");
-  const [[name, value = ""] = []] = phrase?.end === tokens.length ? phrase.pairs : [];
+  const [name, value] = (phrase?.end === tokens.length && phrase.pairs[0]) || ["", ""];
   if (name === "miss") return name;
   // kata 0.7.0 took "once a month" for a plain loop.
   if (name === "every")

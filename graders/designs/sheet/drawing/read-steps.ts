@@ -88,7 +88,10 @@ function isValid({ attributes }: TypedStep, { system, task }: Assignment): boole
 
 function areSame(a: readonly TypedStep[], b: readonly TypedStep[]): boolean {
   const attributesOf = ({ attributes }: TypedStep): string =>
-    JSON.stringify(Object.entries(attributes).toSorted());
+    Object.entries(attributes)
+      .map((pair) => pair.join("="))
+      .toSorted()
+      .join();
   const hasName = ({ operation }: TypedStep): boolean =>
     isAccess(operation) || operation === "call" || operation === "work";
   return (

@@ -44,7 +44,14 @@ export function applyChange(
 ): OfferedReading {
   const { meaning, operation, pairs = [], isSplit = false } = change;
   const { statements } = splitLabel(label);
-  const comment = withoutBrackets(label, statements.filter((it) => it.pairs !== undefined).length);
+  const words = withoutBrackets(label, statements.filter((it) => it.pairs !== undefined).length);
+  // After an earlier pick, the comment has the user's words already.
+  const isKept =
+    reading.comment !== "" &&
+    reading.doubts.every(
+      (it) => it.words !== "" && reading.comment.includes(it.words.replace(/^also /, "")),
+    );
+  const comment = isKept && label.includes("//") ? reading.comment : words;
   const parts = changedParts(change, reading, statements, around);
   if (parts.length === 0 && operation?.verb === "")
     return { answer: "", meaning, labels: [withComment("[]", comment)] };
@@ -111,14 +118,15 @@ function unchangedPart(
 function openPart(part: PrintedPart, doubts: readonly Doubt[], around: Surroundings): OpenPart {
   const words = doubts
     .filter(({ about }) => about !== "transaction")
-    .map(({ words: text }) => (startsStatement(text) ? `also ${text}` : text));
+    .map((it) => asOneClause(it.words));
   const isNewData = isAccess(part.verb) && dataNamed(around, part.data) === undefined;
   return { ...part, isNewData, openWords: words.join(", ") };
 }
 
-/** After a comma, a verb would start a further statement. */
-function startsStatement(words: string): boolean {
-  return splitLabel(`write rows, ${words}`).statements[0]?.words === "write rows";
+/** Doubted words in a form that starts no further statement, as a verb after a comma or "and" would. */
+function asOneClause(words: string): string {
+  const isOneClause = splitLabel(`write rows, ${words}`).statements.length === 1;
+  return isOneClause ? words : `also ${words.replace(/\b(?:and|then)\b|&/gi, "/")}`;
 }
 
 function printWithOpenWords(

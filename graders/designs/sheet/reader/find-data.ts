@@ -31,6 +31,10 @@ export function readKnownData(
   const outside = named.filter(({ start }) => statement.tokens[start]?.depth === 0);
   const [found] = [...targets, ...outside, ...named];
   if (found === undefined) return onlyDataOfTarget(statement, around);
+  // "inbox messages" may be either table, if the target holds both.
+  const modifier = mentionedData(statement, around).find(({ end }) => end === found.start);
+  if (modifier !== undefined && dataNamed(around, modifier.name)?.isInTarget === true)
+    return undefined;
   // In "add the tweet to the feeds", the tweet is a value. Any other table stays open, and is asked about.
   const clause = statement.clauseAround(found.start);
   for (const other of mentionedData(statement, around)) {
@@ -54,7 +58,7 @@ export function mentionedData(statement: Statement, around: Surroundings): Named
       start >= (mentions.at(-1)?.end ?? 0) ? knownNameAt(statement, start, around) : undefined;
     if (found === undefined) continue;
     const isOwner =
-      /'s$/.test(statement.textOf(found)) || QUALIFIERS.has(prepositionOf(statement, found));
+      statement.textOf(found).endsWith("'s") || QUALIFIERS.has(prepositionOf(statement, found));
     const next = statement.tokens[found.end];
     const isColumn = next?.stem === "id" || (next?.kind === "operator" && !/[+-]=/.test(next.text));
     if (!isOwner && !isColumn) mentions.push(found);
@@ -117,7 +121,8 @@ function endsNounPhrase(
   const next = statement.tokens[end];
   if (next?.kind !== "word" || !statement.isOpen(end) || next.followsArticle) return true;
   const isColumn = findName(dataNamed(around, name)?.columns ?? [], next.text) !== undefined;
-  const isValue = next.text === next.text.toUpperCase() || next.stem === "exist";
+  const isValue =
+    next.text === next.text.toUpperCase() || /\d|ed$/.test(next.text) || next.stem === "exist";
   const isContainer = CONTAINERS.has(next.stem) && next.stem !== "item";
   return (
     isColumn ||

@@ -64,12 +64,14 @@ function couldMatter(
   if (TECHNIQUES.has(stem) || CONDITIONS.has(stem)) return true;
   // A queue's setting, such as `DelaySeconds=60` or `enable.auto.commit=true`.
   if ((arrow === "queue" || arrow === "delivery") && text === "=" && depth === 0) return true;
-  if (arrow === "delivery") return statement.is(at, "ack acknowledge commit once each all");
+  if (arrow === "delivery")
+    return statement.is(at, "ack acknowledge commit once each all partition");
   // The label of a call to a server is its name, so "not" and "after" are part of that name.
   if (["server", "client", "self"].includes(arrow) && !isAccess(verb))
     return isAboutCaching(statement, at);
   if (NEGATING.has(stem) || LOGIC.has(stem)) return true;
   if (verb === "call") return false;
+  if (arrow === "queue" && statement.is(at, "key")) return true;
   if (STORAGE_TECHNIQUES.has(stem) || statement.is(at, "where")) return true;
   if (kind === "operator") return isAccess(verb) && depth === 0;
   if (kind !== "word") return false;
@@ -97,9 +99,14 @@ function mayBeStatus(statement: Statement, at: number): boolean {
   const { kind, text, stem } = statement.tokens[at] as Token;
   if (kind !== "word" || CONTAINERS.has(stem) || statement.clauseAround(at).end !== at + 1)
     return false;
-  const before = statement.stemAt(at - 1);
   const isMarked = statement.is(statement.headAt, "mark") && statement.tokens[at]?.depth === 0;
-  return isMarked || (/^\p{Lu}{3,}$/u.test(text) && ["to", "as", "(", "→", "->"].includes(before));
+  const isCapitals = /^[\p{Lu}_]{4,}$/u.test(text);
+  const isAlone = statement.is(at - 1, "(") || at === statement.headAt + 2;
+  return (
+    isMarked ||
+    (isCapitals && (isAlone || statement.is(at - 1, "to as → ->"))) ||
+    (isAlone && /.{3}ed$/.test(text))
+  );
 }
 
 /** A verb of another operation, where it can be one: after a joint, directly after the first verb, or inside `getAndDelete`. */

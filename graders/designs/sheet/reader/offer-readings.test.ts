@@ -65,6 +65,13 @@ test.each([
   ["API->Redis: SET link:{key} EX 24*3600", "words", "EX 24*3600", "write links"],
   ["API->Redis: load the links into Redis", "operation", "load the links", "write links"],
   ["API->Kafka: send, keyed by hash(user_id)", "words", "keyed by hash", "send"],
+  [
+    "API->DB: insert order PENDING_UPLOAD",
+    "words",
+    "PENDING_UPLOAD",
+    "insert orders set status = 'PENDING_UPLOAD'",
+  ],
+  ["API->Kafka: append event, key chat", "words", "key chat", "send"],
   ["API->API: Create order", "operation", "Create order", "write orders"],
   ["Worker->Kafka: subscribe", "operation", "subscribe", "deliver"],
   ["API->DB: Insert order items", "data", "order items", "insert orders"],
@@ -116,6 +123,10 @@ test.each([
 ])("%s is asked about", (line, about, words, offer) => {
   expect(readStep(line).doubts).toMatchObject([{ about, words }]);
   expect(offersFor(line)).toContain(offer);
+});
+
+test("one pick can settle both the operation and a technique", () => {
+  expect(offersFor("API->DB: Lock the seat")).toContain("read seats with a lock");
 });
 
 test("an offer keeps the guard that was read", () => {

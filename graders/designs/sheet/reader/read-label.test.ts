@@ -1,10 +1,10 @@
 import { describe, expect, test } from "vitest";
 import { inBrackets, readStep } from "../../../fixtures/read-step.ts";
 
-function expectReading(line: string, expected: string) {
+/** A line's reading in brackets, or else its doubts. */
+function readingOf(line: string) {
   const reading = readStep(line);
-  expect(reading.doubts).toEqual([]);
-  expect(inBrackets(reading)).toBe(expected);
+  return reading.doubts.length > 0 ? reading.doubts : inBrackets(reading);
 }
 
 describe("a line with one reading needs no confirmation", () => {
@@ -67,6 +67,7 @@ describe("a line with one reading needs no confirmation", () => {
       "UPDATE orders SET total = price + tax, at = now() + interval '1 day' WHERE id = ? && status = 'read, then delete'",
       "write orders [mode=update, set=total:?&at:?, where=id:?&status:?]",
     ],
+    ["bulk index tweets\\nWHERE id = 1", "write tweets [where=id:1]"],
     ["read tweets where sent = false", "read tweets [where=sent:false]"],
     [
       "BEGIN; INSERT INTO orders; INSERT INTO outbox; COMMIT",
@@ -76,7 +77,7 @@ describe("a line with one reading needs no confirmation", () => {
       "write links [key=caller] + INSERT INTO outbox",
       "write links [key=caller] + write outbox [mode=insert]",
     ],
-  ])("SQL: %s", (label, expected) => expectReading(`API->DB: ${label}`, expected));
+  ])("SQL: %s", (label, expected) => expect(readingOf(`API->DB: ${label}`)).toBe(expected));
 
   test.each([
     ["SET link:{key} NX EX 60", "write links [guard=unique, mode=insert, ttl=60s]"],
@@ -88,10 +89,13 @@ describe("a line with one reading needs no confirmation", () => {
     ["DEL link:abc", "delete links"],
     ["PUBLISH chat:1 hello", "send"],
     ["SETNX with 10s TTL", "write links [guard=unique, mode=insert, ttl=10s]"],
+    ["ZRANK + ZREVRANGE", "read links + read links"],
+    ["SET link:1 = abc EX 600", "write links [ttl=600s]"],
+    ['Lookup link "abc123"', "read links"],
     ["Check cache", "read links"],
     ["Cache lookup", "read links"],
     ["Cache the result (TTL: 60s)", "write links [ttl=60s]"],
-  ])("Redis: %s", (label, expected) => expectReading(`API->Redis: ${label}`, expected));
+  ])("Redis: %s", (label, expected) => expect(readingOf(`API->Redis: ${label}`)).toBe(expected));
 
   test.each([
     ["API->DB: Get user by email", "read users"],
@@ -154,7 +158,7 @@ describe("a line with one reading needs no confirmation", () => {
     ["API-->Client: 301 Moved Permanently", "[browser=forever]"],
     ["API-->Client: 301, Cache-Control: max-age=60", "[browser=60s]"],
     ["API-->Client: 429, retry after 5s", ""],
-  ])("%s", expectReading);
+  ])("%s", (line, expected) => expect(readingOf(line)).toBe(expected));
 });
 
 test.each([
@@ -166,7 +170,7 @@ test.each([
   "write\u00a0links with a TTL\u200b of 1m + jitter",
   "write links with a TTL of 1m // for a lock",
 ])("articles, quotes, inflection, spacing and order do not matter in %j", (label) =>
-  expectReading(`API->DB: ${label}`, "write links [ttl=1m]"),
+  expect(readingOf(`API->DB: ${label}`)).toBe("write links [ttl=1m]"),
 );
 
 test.each([
@@ -176,7 +180,9 @@ test.each([
   ["a minute", "1 minute"],
   ["1h 30m", "1h 30m"],
 ])("a TTL of %s is %s", (written, ttl) =>
-  expectReading(`API->DB: write links with a TTL of ${written}`, `write links [ttl=${ttl}]`),
+  expect(readingOf(`API->DB: write links with a TTL of ${written}`)).toBe(
+    `write links [ttl=${ttl}]`,
+  ),
 );
 
 test("words that change nothing are listed, and the text after brackets is a comment", () => {

@@ -1,5 +1,5 @@
 import { DATA_NAME } from "../../text/data-name.ts";
-import { isPlural } from "../../text/names.ts";
+import { includesName, isPlural, isSameName } from "../../text/names.ts";
 import { knownAs, mentionedData, type NamedData, TARGET_AFTER } from "./find-data.ts";
 import { phraseAt } from "./match-phrase.ts";
 import { isStatusName } from "./read-comparisons.ts";
@@ -63,7 +63,17 @@ function inKey({ statement, next, around }: Access): NamedData | undefined {
   const [prefix = segments[0] ?? "", ...others] = segments.filter(isName);
   const isKnown = (name: string): boolean => knownAs(around, name) !== undefined;
   if (suffix === undefined && !isKnown(prefix) && others.some(isKnown)) return undefined;
-  return { name: suffix ?? prefix, start, end: start + 1 };
+  // The key may spell the name of other data in the target, as `queue:1` does that of `queue_entries`.
+  const words = suffix === undefined && isKnown(prefix) ? [prefix, ...others] : [suffix ?? prefix];
+  const alike = around.data.filter(
+    ({ name, isInTarget }) => isInTarget && words.every((it) => includesName(name, it)),
+  );
+  if (
+    alike.some(({ name }) => !isSameName(name, suffix ?? prefix)) &&
+    (others.length > 0 || !isKnown(suffix ?? prefix))
+  )
+    return undefined;
+  return { name: suffix ?? prefix, start, end: start + (statement.is(start + 1, "=") ? 2 : 1) };
 }
 
 /** The name after `INSERT INTO`, `DELETE FROM` or `SELECT … FROM`, or between `UPDATE` and `SET` or `WHERE`. */
@@ -177,7 +187,10 @@ function isFollowedByNoun(access: Access, { end }: Span): boolean {
   if (next?.kind !== "word" || !statement.isOpen(end) || startsClause(access, end)) return false;
   const leadsToData =
     TARGET_AFTER[operation]?.includes(next.stem) === true && statement.isOpen(end + 1);
-  return leadsToData || (!FUNCTION_WORDS.has(next.stem) && !NEGATING.has(next.stem));
+  return (
+    leadsToData ||
+    (!/\d/.test(next.text) && !FUNCTION_WORDS.has(next.stem) && !NEGATING.has(next.stem))
+  );
 }
 
 /** The word at a token, with any words that hyphens join to it. Of `app.snippets`, the table. */

@@ -80,7 +80,11 @@ function isFurtherData(statement: Statement, around: Surroundings): boolean {
   const [first, second] = tokens;
   if (first === undefined || verbOf(first) === undefined)
     return !tokens.some((it) => it.depth === 0 && !it.followsArticle && verbOf(it)?.form === "own");
-  if (["send", "relay", "ack", "commit", "exec"].includes(first.text.toLowerCase())) return false;
+  if (
+    verbOf(first)?.form === "command" ||
+    ["send", "relay", "ack", "commit", "exec"].includes(first.text.toLowerCase())
+  )
+    return false;
   return (
     second === undefined || (second.kind === "mark" && dataNamed(around, first.text) !== undefined)
   );

@@ -97,7 +97,10 @@ function firstVerb(statement: Statement, { data, operations }: Surroundings): Wo
     const [token, verb] = [tokens[at], verbOf(tokens[at])];
     if (token === undefined || verb === undefined || token.depth > 0 || at < phraseEnd) continue;
     const startsClause =
-      at === open[0] || statement.clauseAround(at).start === at || isCompound(statement, at - 1);
+      at === open[0] ||
+      statement.clauseAround(at).start === at ||
+      isCompound(statement, at - 1) ||
+      statement.is(at - 1, "bulk batch");
     const isNoun =
       token.followsArticle ||
       PREPOSITIONS.has(statement.stemAt(at - 1)) ||
@@ -161,7 +164,10 @@ function followsOtherAction(statement: Statement, word: Word, around: Surroundin
     ["for", "per"].includes(statement.stemAt(statement.clauseAround(start).start));
   return mentionedData(statement, around).some(
     ({ start }) =>
-      start > first && start < word.at && !isEachClause(start) && !isInPhrase(statement.tokens, start, "write"),
+      start > first &&
+      start < word.at &&
+      !isEachClause(start) &&
+      !isInPhrase(statement.tokens, start, "write"),
   );
 }
 

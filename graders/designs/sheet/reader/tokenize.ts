@@ -52,7 +52,7 @@ export function tidyText(text: string): string {
     .replace(/#(35|59);/g, (_, code: string) => String.fromCharCode(Number(code)))
     .replace(/[‘’]/g, "'")
     .replace(/[“”]/g, '"')
-    .replace(/\s+/g, " ")
+    .replace(/(?:\s|\\n)+/g, " ")
     .trim();
 }
 

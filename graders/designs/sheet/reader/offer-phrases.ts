@@ -1,0 +1,79 @@
+import { durationSeconds } from "../../quantity/units.ts";
+import { findPhrases } from "../phrases/find-phrases.ts";
+import { type Phrase, PHRASES, SLOT } from "../phrases/phrase-table.ts";
+import { TIMING } from "../phrases/timing-phrases.ts";
+import type { Change } from "./change-reading.ts";
+import { dataNamed } from "./find-data.ts";
+import { isKeyName } from "./read-comparisons.ts";
+import { readLabel } from "./read-label.ts";
+import type { Doubt, ReadPart, Surroundings } from "./reading.ts";
+import { type Token, tokenize } from "./tokenize.ts";
+import { usualSurroundings } from "./usual-surroundings.ts";
+import { isAccess } from "./verb-table.ts";
+import { NEGATING } from "./word-lists.ts";
+
+const MAX_PHRASES = 8;
+const OFFERED_PHRASES = [...PHRASES, ...TIMING];
+/** What to offer for a slot if the words have no amount. */
+const USUAL_AMOUNTS: Readonly<Record<string, readonly string[]>> = {
+  duration: ["1s", "1m", "1h"],
+  number: ["3"],
+  percent: ["10%"],
+};
+
+/** The phrases that a search finds for the words, and those that can take the words' duration. */
+export function offerPhrases(
+  { words }: Doubt,
+  { verb: stated, data }: ReadPart,
+  around: Surroundings,
+): Change[] {
+  const verb = stated || (around.kind === "delivery" ? "deliver" : "call");
+  const tokens = tokenize(words);
+  if (tokens.every(({ stem }) => NEGATING.has(stem)) || /!=|<>/.test(words)) return [];
+  const searched = tokens.map(({ text }) => text).join(" ");
+  const columns = (dataNamed(around, data)?.columns ?? []).filter(
+    (it) => !isKeyName(it) || /key|idempot|dedup/i.test(words),
+  );
+  const found = findPhrases(searched, { verb, data: "" }, columns, OFFERED_PHRASES);
+  const clauses = found.flatMap(({ clause }) => withAmounts(clause, tokens));
+  const isNegated = tokens.some(({ stem }) => NEGATING.has(stem));
+  for (const { text } of tokens.filter((it) => it.kind === "duration" && !isNegated))
+    for (const phrase of OFFERED_PHRASES.filter((it) => takesDuration(it, verb)))
+      clauses.push(phrase.text.replace(SLOT, text));
+  const changes: Change[] = [];
+  for (const clause of new Set(clauses)) {
+    const { parts, timing, doubts } = readLabel(
+      `${verb} ${isAccess(verb) ? "rows" : ""} ${clause}`,
+      usualSurroundings(verb),
+    );
+    const pairs = [...(parts[0]?.attributes ?? []), ...timing];
+    const meaning = found.find((it) => it.clause === clause)?.technique ?? "";
+    const amounts = pairs
+      .map(([, value]) => value)
+      .filter((it) => durationSeconds(it) !== undefined);
+    const usesAmountTwice = new Set(amounts).size < amounts.length;
+    const fitsReply =
+      around.kind !== "client" || !around.isDotted || pairs.every(([name]) => name === "browser");
+    if (doubts.length === 0 && pairs.length > 0 && !usesAmountTwice && fitsReply)
+      changes.push({ pairs, meaning });
+  }
+  return changes.slice(0, MAX_PHRASES);
+}
+
+function takesDuration({ text, verbs }: Phrase, verb: string): boolean {
+  return verbs.includes(verb) && text.includes("{duration}");
+}
+
+/** A clause with each amount that its empty slot may have. A number without a unit may be seconds or minutes. */
+function withAmounts(clause: string, tokens: readonly Token[]): string[] {
+  const [blank, slot = ""] = /<(\w+)>/.exec(clause) ?? [];
+  if (blank === undefined) return [clause];
+  const numbers = tokens.flatMap(({ kind, text }) =>
+    kind === "number" || (kind === "duration" && durationSeconds(text) === undefined)
+      ? [Number.parseFloat(text)]
+      : [],
+  );
+  const own = slot === "duration" ? numbers.flatMap((it) => [`${it}s`, `${it}m`]) : [];
+  const amounts = own.length > 0 ? own : (USUAL_AMOUNTS[slot] ?? []);
+  return amounts.flatMap((amount) => withAmounts(clause.replace(blank, amount), tokens));
+}
