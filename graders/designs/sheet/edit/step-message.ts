@@ -1,7 +1,13 @@
 import { messageOf } from "../drawing/read-labels.ts";
-import { type ParsedMessage, parseMessage, printMessage } from "../drawing/step-label.ts";
+import {
+  type MessagePart,
+  type ParsedMessage,
+  parseMessage,
+  printMessage,
+} from "../drawing/step-label.ts";
 import { takeClauses } from "../phrases/take-clauses.ts";
 import { TIMING } from "../phrases/timing-phrases.ts";
+import { splitLabel } from "../reader/split-label.ts";
 import type { Step } from "./read-board.ts";
 
 /** The board does not know the problem's providers and work, so it shows these labels as written. */
@@ -13,9 +19,22 @@ const AS_WRITTEN: readonly string[] = ["", "call", "work"];
  */
 export function stepMessage({ text, isReply, reading }: Step): ParsedMessage {
   const { parts, doubts, ignored, comment } = reading;
+  if (doubts.some(({ about }) => about === "transaction")) return withOpenJoints(text);
   if (isReply || doubts.length > 0 || parts.some(({ verb }) => AS_WRITTEN.includes(verb)))
     return parseMessage(text);
   return { ...messageOf(reading), comment: [...ignored, comment].filter(Boolean).join(", ") };
+}
+
+/** Cuts a label only at `+`. An edit joins all parts by `+`, which would make `write a; write b` a transaction. */
+function withOpenJoints(label: string): ParsedMessage {
+  const { statements, comment } = splitLabel(label);
+  const parts: MessagePart[] = [];
+  for (const { words, pairs, joint } of statements) {
+    const earlier = joint === "+" ? undefined : parts.pop();
+    const gap = /^[;,]/.test(joint) ? "" : " ";
+    parts.push({ words: earlier ? `${earlier.words}${gap}${joint} ${words}` : words, pairs });
+  }
+  return { parts, comment };
 }
 
 /** The label for a changed `stepMessage`. It keeps what the old label said about when the step runs. */

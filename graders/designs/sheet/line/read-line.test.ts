@@ -112,3 +112,14 @@ test("a stored label with a doubt is shown as written, and asked about when it i
   const { offers } = applyLine("Hold seats with a lock", place);
   expect(offers.map(({ label }) => label)).toContain("write seats with a lock");
 });
+
+test.each(["write drivers; write outbox", "write drivers and write outbox"])(
+  "a rename does not make %s a transaction",
+  (label) => {
+    const text = withWrite(`API->>DB: ${label}`);
+    const renamed = renameRow(text, { box: "DB", name: "drivers" }, "cabs", TYPED);
+    expect(placeAt("write", renamed).at).toMatchObject({
+      reading: { doubts: [{ about: "transaction" }] },
+    });
+  },
+);
