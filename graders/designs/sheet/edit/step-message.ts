@@ -17,12 +17,16 @@ const AS_WRITTEN: readonly string[] = ["", "call", "work"];
  * A step as the grader reads it, in kata's operations: `INSERT INTO links …` is `write links [mode=insert]`. Ignored
  * words are in the comment. A plain call, a response and a label with a doubt keep their words.
  */
-export function stepMessage({ text, isReply, reading }: Step): ParsedMessage {
-  const { parts, doubts, ignored, comment } = reading;
+export function stepMessage(step: Step): ParsedMessage {
+  const { text, reading } = step;
+  const { doubts, ignored, comment } = reading;
   if (doubts.some(({ about }) => about === "transaction")) return withOpenJoints(text);
-  if (isReply || doubts.length > 0 || parts.some(({ verb }) => AS_WRITTEN.includes(verb)))
-    return parseMessage(text);
+  if (keepsWords(step)) return parseMessage(text);
   return { ...messageOf(reading), comment: [...ignored, comment].filter(Boolean).join(", ") };
+}
+
+function keepsWords({ isReply, reading: { parts, doubts } }: Step): boolean {
+  return isReply || doubts.length > 0 || parts.some(({ verb }) => AS_WRITTEN.includes(verb));
 }
 
 /** Cuts a label only at `+`. An edit joins all parts by `+`, which would make `write a; write b` a transaction. */
@@ -38,8 +42,8 @@ function withOpenJoints(label: string): ParsedMessage {
 }
 
 /** The label for a changed `stepMessage`. It keeps what the old label said about when the step runs. */
-export function changedLabel({ reading }: Step, { parts, comment }: ParsedMessage): string {
-  const when = reading.doubts.length > 0 ? [] : takeClauses(new Map(reading.timing), TIMING);
+export function changedLabel(step: Step, { parts, comment }: ParsedMessage): string {
+  const when = keepsWords(step) ? [] : takeClauses(new Map(step.reading.timing), TIMING);
   const timed = parts.map((part, at) =>
     at === 0 ? { ...part, words: [part.words, ...when].join(", ") } : part,
   );
