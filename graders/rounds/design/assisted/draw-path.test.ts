@@ -19,3 +19,20 @@ test("a plain call that gets its attributes back says only once when it runs", (
     "API->>Worker: match, without waiting [timeout=1s]",
   );
 });
+
+test.each([
+  "insert drivers // as a new row",
+  "INSERT INTO drivers (id, city) VALUES (?, ?)",
+  "SELECT * FROM drivers WHERE id = ?",
+])("%s needs only the quote of its path", (label) => {
+  expect(redraw(`API->>DB: ${label}`).sheet).toContain(label);
+});
+
+test.each([
+  ["write drivers as an insert", "mode=insert"],
+  ["write drivers [mode=insert]", "mode=insert"],
+  ["SELECT * FROM drivers WHERE id = ? FOR UPDATE", "guard=lock"],
+  ["UPDATE drivers SET city = ? WHERE status = 'free'", "where=status:free"],
+])("%s needs a quote for %s", (label, attribute) => {
+  expect(() => redraw(`API->>DB: ${label}`)).toThrow(`gains ${attribute} without`);
+});

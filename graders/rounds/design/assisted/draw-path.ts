@@ -2,6 +2,8 @@ import { addJob, setDiagramText } from "../../../designs/sheet/edit/edit-steps.t
 import { type Diagram, readBoard } from "../../../designs/sheet/edit/read-board.ts";
 import { validLines } from "../../../designs/sheet/edit/valid-lines.ts";
 import { stepMessage } from "../../../designs/sheet/edit/step-message.ts";
+import { splitLabel } from "../../../designs/sheet/reader/split-label.ts";
+import { readColumnValues, UNKNOWN_VALUE } from "../../../designs/task/column-values.ts";
 import type { DictatedPath } from "./dictation.ts";
 import { diagramOf, keepAttributes } from "./keep-answers.ts";
 import { refusal } from "./refusal.ts";
@@ -55,8 +57,7 @@ function attributesIn(diagram: Diagram | undefined): Map<string, string> {
   const all = (diagram?.steps ?? []).flatMap((step) =>
     stepMessage(step).parts.flatMap(({ words, pairs = [] }) =>
       pairs
-        // The verb `insert` is the step itself, which the path's quote covers.
-        .filter(([name]) => name !== "mode" || /\bmode *[=:]|\bas an? /.test(step.text))
+        .filter(([name, value]) => needsQuote(name, value, step.text))
         .map((pair) => ({ attribute: pair.join("="), key: [step.to, words, ...pair].join() })),
     ),
   );
@@ -66,4 +67,13 @@ function attributesIn(diagram: Diagram | undefined): Map<string, string> {
       attribute,
     ]),
   );
+}
+
+/** The verb `insert` and the columns in `WHERE id = ?` are the step itself, which the path's quote covers. */
+function needsQuote(name: string, value: string, label: string): boolean {
+  const { statements } = splitLabel(label);
+  if (statements.some(({ pairs }) => new Map(pairs).has(name))) return true;
+  if (name === "mode") return statements.some(({ words }) => /\bas an? /.test(words));
+  if (name !== "set" && name !== "where") return true;
+  return readColumnValues(value).some((it) => it.value !== UNKNOWN_VALUE);
 }
