@@ -37,8 +37,8 @@ export interface OpenEnds {
   readonly lines: readonly { readonly label: string; readonly line: string }[];
 }
 
-/** `Caller -> Target:`, with any of Mermaid's arrows. */
-export const ARROW: RegExp = /^([^:[<]*?) ?(--?>>?|--?\)|→) ?([^:]*?) ?(?:: ?|$)/;
+/** `Caller -> Target:`, with any of Mermaid's arrows. An arrow in the comment is only text. */
+export const ARROW: RegExp = /^((?:(?!\/\/)[^:[<])*?) ?(--?>>?|--?\)|→) ?([^:]*?) ?(?:: ?|$)/;
 
 /** Stands in for the caller of a new step, which the drawing decides after the label is read. */
 const SOME_SERVER: Box = {

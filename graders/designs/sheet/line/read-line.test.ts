@@ -123,3 +123,12 @@ test.each(["write drivers; write outbox", "write drivers and write outbox"])(
     });
   },
 );
+
+test("an arrow in a comment names no boxes", () => {
+  const { result, notes } = applyLine("with a lock // free -> busy: once", placeAt("write"));
+  expect(result?.at).toMatchObject({
+    to: "DB",
+    text: "write drivers [guard=lock] free -> busy: once",
+  });
+  expect(notes).toEqual([]);
+});
