@@ -1,3 +1,5 @@
+import { readColumnValues, storeColumnValues } from "../../task/column-values.ts";
+import { attributePhrases } from "../drawing/print-phrase.ts";
 import { rowsIn } from "../edit/board-contents.ts";
 import { addRows } from "../edit/edit-rows.ts";
 import { findTable } from "../edit/edit-tables.ts";
@@ -7,7 +9,7 @@ import { takeClauses } from "../phrases/take-clauses.ts";
 import { TIMING } from "../phrases/timing-phrases.ts";
 import { isAccess } from "../reader/verb-table.ts";
 import type { LineNote } from "./line-notes.ts";
-import { dataAt, lineOf, type LinePlace, printLine } from "./step-line.ts";
+import { dataAt, type LinePart, lineOf, type LinePlace, printLine } from "./step-line.ts";
 import type { StepPlace } from "./write-label.ts";
 
 /** Keeps a table in its box after the edited step, which was its last, has stopped using it. */
@@ -34,6 +36,11 @@ export function differences(before: LinePlace, after: StepPlace): LineNote[] {
   for (const name of [...clauses, ...takeClauses(new Map(old.timing), TIMING)])
     if (printLine(old).includes(name) && !printLine(now).includes(name))
       notes.push({ rule: "removed", params: { name } });
+  for (const part of old.parts) {
+    const kept = now.parts.find(({ data }) => data === part.data);
+    for (const name of kept ? attributePhrases(lostWithoutPhrase(part, kept)) : [])
+      notes.push({ rule: "removed", params: { name } });
+  }
   const { at } = before;
   if (
     typeof at !== "number" &&
@@ -43,4 +50,21 @@ export function differences(before: LinePlace, after: StepPlace): LineNote[] {
   )
     notes.push({ rule: "unchanged", params: { name: "" } });
   return notes;
+}
+
+/** The values, conditions and other attributes without a phrase that a part no longer has. */
+function lostWithoutPhrase(old: LinePart, now: LinePart): Record<string, string> {
+  const left = new Map(old.attributes);
+  takeClauses(left);
+  // The column is named by its guard's or its key's phrase.
+  left.delete("column");
+  const lost: Record<string, string> = {};
+  for (const [name, value] of left) {
+    const stated = now.attributes.get(name);
+    const columns = readColumnValues(stated).map(({ column }) => column);
+    const values = readColumnValues(value).filter(({ column }) => !columns.includes(column));
+    if (stated === undefined) lost[name] = value;
+    else if (columns.length > 0 && values.length > 0) lost[name] = storeColumnValues(values);
+  }
+  return lost;
 }

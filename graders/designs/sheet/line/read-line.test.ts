@@ -132,3 +132,16 @@ test("an arrow in a comment names no boxes", () => {
   });
   expect(notes).toEqual([]);
 });
+
+test.each([
+  ["update drivers where status = 'free'", "where city = 'Oslo'", "where status = 'free'"],
+  [
+    "update drivers set status = 'busy', city = ?",
+    "update drivers set city = ?",
+    "set status = 'busy'",
+  ],
+  ["update drivers where seats > 0", "update drivers", 'if="seats > 0"'],
+])("at %s, %s says that it removes %s", (label, typed, removed) => {
+  const { notes } = applyLine(typed, placeAt("write", withWrite(`API->>DB: ${label}`)));
+  expect(notes).toEqual([{ rule: "removed", params: { name: removed } }]);
+});
