@@ -81,10 +81,11 @@ function applyStep(typed: string, start: LinePlace): AppliedLine {
     result.diagram.steps.length - place.diagram.steps.length - Number(typeof place.at === "number");
   for (const { from, to } of result.diagram.steps.slice(reached.index - hopCount, reached.index))
     notes.push({ rule: "new-hop", params: { name: to, owner: from } });
-  result = withBlockSettled(line, withJoinedWrites(line, result, notes), start);
+  const joined = withJoinedWrites(line, result, notes);
+  result = withBlockSettled(line, joined.place, start);
   const { dialect, diagram, at } = result;
   const labeled = dialect.isTyped
-    ? withLabel(line, result, start)
+    ? withLabel(line, result, start, joined.comments)
     : changeStep(result.text, diagram, at, { text: dialect.spell(line.label, line.to) });
   if (labeled === undefined) return refusal("impossible", printLine(line));
   result = samePlace(labeled, result);
@@ -191,7 +192,12 @@ function samePlace(text: string, place: StepPlace): StepPlace {
 }
 
 /** Removes the separate steps whose writes the line takes into its transaction, and gives the line their attributes. */
-function withJoinedWrites({ parts }: TypedLine, start: StepPlace, notes: LineNote[]): StepPlace {
+function withJoinedWrites(
+  { parts }: TypedLine,
+  start: StepPlace,
+  notes: LineNote[],
+): { readonly place: StepPlace; readonly comments: readonly string[] } {
+  const comments: string[] = [];
   let place = start;
   for (const { verb, data, attributes } of parts) {
     if (parts.length < 2 || verb === "read" || lineOf(start).parts.some((it) => it.data === data))
@@ -207,6 +213,8 @@ function withJoinedWrites({ parts }: TypedLine, start: StepPlace, notes: LineNot
       if (other?.verb !== verb || other.data !== data || more.length > 0) continue;
       for (const [name, value] of other.attributes)
         if (!attributes.has(name) && name !== "commit") attributes.set(name, value);
+      const { ignored, comment } = readingAt(place, step);
+      comments.push(...[...ignored, comment].filter(Boolean));
       place = placeIn(
         removeStep(text, step),
         place,
@@ -216,5 +224,5 @@ function withJoinedWrites({ parts }: TypedLine, start: StepPlace, notes: LineNot
       break;
     }
   }
-  return place;
+  return { place, comments };
 }

@@ -145,3 +145,10 @@ test.each([
   const { notes } = applyLine(typed, placeAt("write", withWrite(`API->>DB: ${label}`)));
   expect(notes).toEqual([{ rule: "removed", params: { name: removed } }]);
 });
+
+test("a write that moves into a transaction keeps its comment", () => {
+  const place = placeAt("write", sheet.replace("column=status]", "column=status] for the receipt"));
+  expect(applyLine("write drivers + write trips", place).result?.at.text).toMatch(
+    /\+ write trips \[.+\] for the receipt$/,
+  );
+});

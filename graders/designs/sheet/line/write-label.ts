@@ -12,8 +12,16 @@ import { lineOf, type LinePlace, readingAt } from "./step-line.ts";
 
 export type StepPlace = LinePlace & { readonly at: Step };
 
-/** Writes a step's label, with its attributes in brackets. Undefined if its two boxes cannot do these operations. */
-export function withLabel(line: TypedLine, place: StepPlace, start: LinePlace): string | undefined {
+/**
+ * Writes a step's label, with its attributes in brackets. Undefined if its two boxes cannot do these operations.
+ * @param joinedComments the comments of the steps that move into its transaction
+ */
+export function withLabel(
+  line: TypedLine,
+  place: StepPlace,
+  start: LinePlace,
+  joinedComments: readonly string[],
+): string | undefined {
   const { text, diagram, at: step, dialect } = place;
   const [from, to] = [boxNamed(text, step.from), boxNamed(text, step.to)];
   if (from === undefined || to === undefined) return undefined;
@@ -44,7 +52,9 @@ export function withLabel(line: TypedLine, place: StepPlace, start: LinePlace): 
   const oldComment = isStale ? "" : old.comment;
   const earlier = [...(keepsIgnored ? old.ignored : []), oldComment];
   const remarks = (line.comment === undefined ? earlier : [line.comment]).filter(Boolean);
-  const added = line.ignored.filter((words) => remarks.every((it) => !it.includes(words)));
+  const added = [...line.ignored, ...joinedComments].filter((words) =>
+    remarks.every((it) => !it.includes(words)),
+  );
   const message = { parts, comment: asComment([...remarks, ...added].join(", ")) };
   if (!step.isReply && typedSteps({ from, to }, message, place.subject.task) === undefined)
     return undefined;
