@@ -1,4 +1,5 @@
 import { readColumnValues, storeColumnValues } from "../../task/column-values.ts";
+import { findName } from "../../text/names.ts";
 import { attributePhrases } from "../drawing/print-phrase.ts";
 import { rowsIn } from "../edit/board-contents.ts";
 import { addRows } from "../edit/edit-rows.ts";
@@ -30,14 +31,14 @@ export function differences(before: LinePlace, after: StepPlace): LineNote[] {
     if (isAccess(verb) && !rows.includes(name))
       notes.push({ rule: "new-data", params: { name, owner } });
   for (const { verb, data } of old.parts)
-    if (verb !== "" && data !== "" && now.parts.every((it) => it.data !== data))
+    if (verb !== "" && data !== "" && now.parts.every((it) => !findName([it.data], data)))
       notes.push({ rule: "removed", params: { name: `${verb} ${data}` } });
   const clauses = old.parts.flatMap(({ attributes }) => takeClauses(new Map(attributes)));
   for (const name of [...clauses, ...takeClauses(new Map(old.timing), TIMING)])
     if (printLine(old).includes(name) && !printLine(now).includes(name))
       notes.push({ rule: "removed", params: { name } });
   for (const part of old.parts) {
-    const kept = now.parts.find(({ data }) => data === part.data);
+    const kept = now.parts.find(({ data }) => findName([data], part.data));
     for (const name of kept ? attributePhrases(lostWithoutPhrase(part, kept)) : [])
       notes.push({ rule: "removed", params: { name } });
   }

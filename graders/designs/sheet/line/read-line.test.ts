@@ -152,3 +152,9 @@ test("a write that moves into a transaction keeps its comment", () => {
     /\+ write trips \[.+\] for the receipt$/,
   );
 });
+
+test("a Redis key that gets the board's spelling is not called removed", () => {
+  const place = placeAt("write", withWrite("API->>Redis: SET link:{key} NX"));
+  const { result, notes } = applyLine("insert link only if absent", place);
+  expect([result?.at.text, notes]).toEqual([expect.stringMatching(/^write links /), []]);
+});
