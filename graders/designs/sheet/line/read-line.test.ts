@@ -158,3 +158,11 @@ test("a Redis key that gets the board's spelling is not called removed", () => {
   const { result, notes } = applyLine("insert link only if absent", place);
   expect([result?.at.text, notes]).toEqual([expect.stringMatching(/^write links /), []]);
 });
+
+test("a clause after an unclear label does not hide what is unclear", () => {
+  const label = "INSERT INTO drivers; INSERT INTO outbox";
+  const place = placeAt("write", withWrite(`API->>DB: ${label}`));
+  const { notes, offers } = applyLine(`${label}, with a UUID`, place);
+  expect(notes).toMatchObject([{ params: { about: "transaction" } }]);
+  expect(applyLine(offers[0]!.line, place).result?.at.text).toMatch(/drivers.+outbox.+id=uuid/);
+});

@@ -47,9 +47,13 @@ export function tidyLine(typed: string): string {
 /** Finds a line's boxes, and has the reader read the label between them. */
 export function readLine(written: string, place: LinePlace): TypedLine | OpenEnds {
   const typed = tidyLine(written);
-  const old = printLine(lineOf(place));
+  const oldLine = lineOf(place);
+  const old = printLine(oldLine);
   const whole = readWhole(typed, place);
-  const isAppended = old !== "" && [" ", ","].some((it) => typed.startsWith(old + it));
+  // An unclear label has no operation to add clauses to, so its own doubt is asked about.
+  const isUnclear = place.dialect.isTyped && oldLine.parts[0]?.verb === "";
+  const isAppended =
+    old !== "" && !isUnclear && [" ", ","].some((it) => typed.startsWith(old + it));
   if (!isAppended || (isAllRead(whole) && printLine(whole) !== old)) return whole;
   // The editor starts with the step's line. What is typed after that line replaces the clauses that it contradicts.
   const added = readClauses(typed.slice(old.length).replace(/^[ ,]+/, ""), place);
