@@ -11,7 +11,7 @@ export const OWN_ADVICE: Readonly<Record<string, InterviewAdvice>> = {
   },
   exact: {
     order: 10,
-    hint: "Begin the step with what it does: `read`, `write`, `send` or `call`. Your own words go behind `[]`.",
+    hint: "Begin the step with what it does: `read`, `write`, `send` or `call`. A comment goes after `//`.",
     worked:
       "For each arrow, I say whether it reads, writes, sends or calls, and which data it moves.",
   },
