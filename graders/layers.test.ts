@@ -71,7 +71,7 @@ const MAY_IMPORT = {
   "graders/designs/calculate/*": rooms("quantity task design"),
   "graders/designs/incidents/flow/*": "",
   "graders/designs/incidents/*": rooms("text quantity task design calculate incidents"),
-  "graders/designs/rules/*": `${rooms("text quantity task design calculate incidents sheet/(api|tables|answers)")} type:graders/designs/sheet/document/parse-worksheet.ts`,
+  "graders/designs/rules/*": `${rooms("text quantity task design calculate incidents sheet/(api|tables|answers|phrases)")} type:graders/designs/sheet/document/parse-worksheet.ts`,
   "graders/designs/replay/*": `${rooms("text task design calculate")} graders/designs/rules/steps/owners.ts`,
   "graders/designs/review/*": rooms(
     "text quantity task design sheet calculate incidents rules replay",

@@ -79,13 +79,8 @@ export type { BoxColumn } from "./sheet/drawing/read-boxes.ts";
 export { isPolicyLine, parsePolicy } from "./sheet/drawing/read-policy.ts";
 export type { Frame } from "./sheet/drawing/read-sequence.ts";
 export { readableLine } from "./sheet/drawing/readable-line.ts";
-export {
-  phraseWith,
-  printPhrases,
-  settingPhrase,
-  stepPhrase,
-} from "./sheet/drawing/print-phrase.ts";
-export { techniqueOf } from "./sheet/phrases/take-clauses.ts";
+export { phraseWith, printPhrases, stepPhrase } from "./sheet/drawing/print-phrase.ts";
+export { settingPhrase, techniqueOf } from "./sheet/phrases/take-clauses.ts";
 export type { ParsedMessage } from "./sheet/drawing/step-label.ts";
 export { type TypedStep, typedSteps } from "./sheet/drawing/typed-steps.ts";
 export { addTypedData } from "./sheet/edit/add-typed-data.ts";

@@ -70,13 +70,13 @@ test("kata's assumption about retries takes no design over a quota", () => {
   expect(findingsIn(judge("API->>Model: call [fail=retry]", { task }), "peak")).toEqual([]);
 });
 
-test("a bare call goes to the only provider, and gets a question if there are several", () => {
+test("a bare call goes to the only provider, and gets a question if its box names none of several", () => {
   const task = { provider: undefined, providers: { model: MODEL } };
   expect(billOf("API->>Model: call", "Model", { task })).toBe(259_200);
-  const [question] = judge("API->>Embeddings: call").questions;
+  const [question] = judge("API->>Bank: call").questions;
   expect(question?.choices.slice(0, 3).map(({ answer }) => answer)).toEqual([
-    "call embeddings",
     "call model",
+    "call embeddings",
     "call other",
   ]);
 });

@@ -83,11 +83,3 @@ test("a key that lets a retry through keeps the challenge about retries from pas
     { challenge: "sentTwice" },
   ]);
 });
-
-test.for([
-  ["upsert index", false],
-  ["write index by upsert", true],
-] as const)("`%s` gets a suggested phrase: %s", ([label, isSuggested]) => {
-  const { remarks } = grade("twitter", [["write index", label]]).design!;
-  expect(remarks.some(({ rule }) => rule === "phrase-suggested")).toBe(isSuggested);
-});

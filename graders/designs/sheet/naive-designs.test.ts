@@ -94,15 +94,17 @@ test("an incomplete rebuild lacks its own step, and not fan-out on write", () =>
 });
 
 test.each([
-  ["write clicks, batched every 10s", "loop every 10s"],
-  ["flush the clicks once a minute", "loop every 1m"],
-  ["write clicks in batches", "loop every 1s"],
-  ["write clicks per day", "Web servers-)Clicks DB: write clicks [] per day"],
-])("the proposal for “%s” begins with `%s`", (text, first) => {
+  ["write clicks, batched every 10s", undefined],
+  ["write clicks per day", undefined],
+  ["flush the clicks once a minute", "write clicks, every 1 minute"],
+  ["write clicks in batches", "write clicks in batches every 1s"],
+])("“%s” is read at once, or with the pick %j", (text, pick) => {
   const { questions } = judge("url-shortener", {
     requests: { redirect: redirectWith(`Clicks DB: ${text}`) },
   });
-  expect(questions[0]!.choices[0]!.edits[0]!.text.trim().split("\n")[0]).toBe(first);
+  const { choices = [] } = questions.find(({ rule }) => rule === "confirm-step") ?? {};
+  expect(choices.length > 0).toBe(pick !== undefined);
+  expect(choices.find(({ answer }) => answer === pick)?.answer).toBe(pick);
 });
 
 test("batches in a comment are reported as not counted", () => {

@@ -1,4 +1,4 @@
-import { settingPhrase } from "./drawing/print-phrase.ts";
+import { settingPhrase } from "./phrases/take-clauses.ts";
 import { BOX_KINDS } from "../task/capacities.ts";
 import { inEveryFace, inNotation, type Message, type Messages } from "../text/message.ts";
 import { DRAWING_NAMES, type DrawingFormat } from "./document/drawing-names.ts";

@@ -1,4 +1,4 @@
-import { settingPhrase } from "../../sheet/drawing/print-phrase.ts";
+import { settingPhrase } from "../../sheet/phrases/take-clauses.ts";
 import { ATTRIBUTES, isAttributeName } from "../../task/attributes.ts";
 import type { Message, Messages } from "../../text/message.ts";
 

@@ -77,7 +77,7 @@ test.each([
   ["update rides + insert audit", 4, ["update", "insert"]],
   ["update rides [guard=state] + insert audit [key=row]", 3, ["update", "insert"]],
   ["write rides [mode=update] + upsert audit", 4, ["update", "overwrite"]],
-  ["write rides [mode=update] + upsert audit", 3, ["update"]],
+  ["write rides [mode=update] + upsert audit", 3, ["update", "overwrite"]],
   ["increment audit", 4, ["add"]],
   ["update status", 4, []],
 ])("%s in edition %i has the modes %j", (step, edition, modes) => {

@@ -1,4 +1,4 @@
-import { settingPhrase } from "../../sheet/drawing/print-phrase.ts";
+import { settingPhrase } from "../../sheet/phrases/take-clauses.ts";
 import type { Blueprint } from "../../calculate/blueprint.ts";
 import type { Hop } from "../../design/design.ts";
 import { isRecordOfKeys } from "../../design/retry-keys.ts";

@@ -17,9 +17,9 @@ const RESIZE = "API->>Worker: work resize";
 describe("a request's start", () => {
   test("must be drawn, in steps that kata can read", () => {
     expect(findingsIn(judgeToy({ get: "" }), "request.get")).toMatchObject([asks("no-steps")]);
-    expect(findingsIn(judgeToy({ get: "API->>DB: fetch the rows" }), "request.get")).toMatchObject([
-      asks("steps-unconfirmed"),
-    ]);
+    expect(findingsIn(judgeToy({ get: "API->>DB: gather the rows" }), "request.get")).toMatchObject(
+      [asks("steps-unconfirmed")],
+    );
   });
 
   test("is at a store only if the request is internal", () => {

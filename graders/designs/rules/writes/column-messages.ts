@@ -1,4 +1,4 @@
-import { stepPhrase } from "../../sheet/drawing/print-phrase.ts";
+import { takeClauses } from "../../sheet/phrases/take-clauses.ts";
 import { inNotation, type Message } from "../../text/message.ts";
 import { defineMessage } from "../rule.ts";
 
@@ -66,7 +66,12 @@ export const COLUMN_MESSAGES = {
           hint: `Use a column like \`${p.wanted ?? example}\`, and add it if the table has none.`,
         };
       const [name = "", value = ""] = p.attribute.split("=");
-      const withColumn = stepPhrase("write", p.data, { [name]: value, column: "yourColumn" });
+      const left = new Map([
+        [name, value],
+        ["column", "yourColumn"],
+      ]);
+      const clauses = takeClauses(left).join(", ");
+      const withColumn = `write ${p.data} ${clauses}${left.has("column") ? " [column=yourColumn]" : ""}`;
       const column = p.named === undefined ? "column" : `column \`${p.named}\``;
       return {
         what: `A step on \`${p.data}\` needs ${holds}, but the table \`${p.table}\` has no ${column} for that.`,

@@ -3,17 +3,11 @@ import { takeClauses } from "../phrases/take-clauses.ts";
 import { printBrackets } from "../reader/brackets.ts";
 import { printPart, takeValues } from "../reader/print-step.ts";
 import { isAccess, verbOf } from "../reader/verb-table.ts";
-
 import { messageIn, type MessagePart, withAttribute } from "./step-label.ts";
 
 /** What a step does: `update drivers only if status is unchanged`. */
 export function stepPhrase(verb: string, data: string, attributes: Attributes): string {
   return printPhrases([{ words: `${verb} ${data}`.trim(), pairs: Object.entries(attributes) }]);
-}
-
-/** One attribute as its phrase, such as `with a lock`, or as `name=value` if it has none. */
-export function settingPhrase(name: string, value: string): string {
-  return attributePhrases({ [name]: value }).join(", ");
 }
 
 /** A step's attributes as phrases, for a text that names the operation itself. One without a phrase is `name=value`. */

@@ -3,12 +3,15 @@ import type { DesignTask } from "../../task/design-parts.ts";
 import type { Worksheet } from "../document/parse-worksheet.ts";
 import { knownData } from "../drawing/known-data.ts";
 import { readLabels } from "../drawing/read-labels.ts";
+import type { DiagramMessage } from "../drawing/read-sequence.ts";
 import type { DataName } from "../drawing/surroundings.ts";
 import { readLabel } from "../reader/read-label.ts";
 import type { Reading } from "../reader/reading.ts";
 import { usualSurroundings } from "../reader/usual-surroundings.ts";
 import { readEntities } from "../tables/parse-entities.ts";
-import type { Step } from "./read-board.ts";
+
+/** A message of a board, with the names of its boxes, and its index among the messages on its line. */
+type Step = DiagramMessage & { readonly nth: number };
 
 /** The data that a sheet's labels can name: its tables, and with a task also the problem's data. */
 export function dataOfSheet({ slots }: Worksheet, task?: DesignTask): DataName[] {

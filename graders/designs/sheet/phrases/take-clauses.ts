@@ -19,6 +19,12 @@ export function takeClauses(
   return clauses;
 }
 
+/** One attribute as its phrase, such as `with a lock`, or as `name=value` if it has none. */
+export function settingPhrase(name: string, value: string): string {
+  const [clause = `${name}=${value}`] = takeClauses(new Map([[name, value]]));
+  return clause.replace(/^and /, "");
+}
+
 /** The field's name for what an attribute states, such as "conditional write". */
 export function techniqueOf(attribute: string, value: string): string | undefined {
   const stated = new Map([[attribute, value]]);

@@ -139,7 +139,9 @@ function onlyDataOfTarget(statement: Statement, around: Surroundings): string | 
   if (only === undefined) return undefined;
   const namesNothing = statement.openIn().every((at) => {
     const { kind, stem = "", text = "", depth = 0 } = statement.tokens[at] ?? {};
-    // A word with a digit, as in `GET aZ93k1`, is a key.
+
+    if (kind === "key") return false;
+    // A word with a digit, as in `GET aZ93k1`, is an ID.
     const isGeneral =
       /\d/.test(text) || CONTAINERS.has(stem) || FUNCTION_WORDS.has(stem) || MEMORY.has(stem);
     return (

@@ -6,6 +6,7 @@ import { dataNamed } from "./find-data.ts";
 import { offerFurtherParts, offerNoStep, offerOperations } from "./offer-operations.ts";
 import { offerPhrases } from "./offer-phrases.ts";
 import { isStatusName } from "./read-comparisons.ts";
+import { REDIRECTS } from "./read-http.ts";
 import { readLabel } from "./read-label.ts";
 import type { Doubt, ReadPart, Reading, Surroundings } from "./reading.ts";
 import { tokenize } from "./tokenize.ts";
@@ -61,6 +62,7 @@ function changesFor(doubt: Doubt, part: ReadPart, around: Surroundings): Change[
       return [
         ...offerFurtherParts(doubt, part, around),
         ...offerPhrases(doubt, part, around),
+        ...redirects(doubt),
         ...statuses(doubt, part, around),
         ...offerNoStep(doubt, part),
         comment,
@@ -120,6 +122,14 @@ function equalities({ words }: Doubt, { verb, attributes }: ReadPart): Change[] 
     ];
   }
   return [];
+}
+
+/** What each redirect status among the words says about the browser's cache. */
+function redirects({ words }: Doubt): Change[] {
+  return tokenize(words).flatMap(({ text }): Change | [] => {
+    const ttl = REDIRECTS.get(text);
+    return ttl === undefined ? [] : { pairs: [["browser", ttl]], meaning: `a ${text} redirect` };
+  });
 }
 
 /** The last of a write's doubted words as the row's new status, if it is in capitals or a past participle. */

@@ -4,7 +4,7 @@ import type { Statement } from "./statement.ts";
 /* Reads what HTTP itself says: a request's idempotency key, and a redirect's status. */
 
 /** How long a browser keeps a redirect that has no caching header. */
-const REDIRECTS: ReadonlyMap<string, string> = new Map([
+export const REDIRECTS: ReadonlyMap<string, string> = new Map([
   ["301", "forever"],
   ["308", "forever"],
   ["302", "0s"],
@@ -32,14 +32,11 @@ export function readIdempotencyHeader(statement: Statement): void {
 
 /** Reads a redirect's status, unless other words say how long the browser keeps the response. Returns whether the status decides. */
 export function readRedirect(statement: Statement): boolean {
-  const [start, ...others] = statement
-    .openIn()
-    .filter(
-      (at) =>
-        REDIRECTS.has(statement.stemAt(at)) &&
-        (at === 0 || statement.is(at - 1, BEFORE_STATUS)) &&
-        !statement.is(at + 1, "items rows results"),
-    );
+  const statuses = statement.openIn().filter((at) => REDIRECTS.has(statement.stemAt(at)));
+  const isStatus = (at: number): boolean =>
+    (at === 0 || statement.is(at - 1, BEFORE_STATUS)) &&
+    !statement.is(at + 1, "items rows results");
+  const start = statuses.find(isStatus);
   if (start === undefined) return false;
   if (statement.attributes.has("browser") || statement.attributes.has("ttl")) {
     statement.read(start);
@@ -47,11 +44,11 @@ export function readRedirect(statement: Statement): boolean {
   }
   if (statement.doubts.length > 0) return false;
   const ttl = REDIRECTS.get(statement.stemAt(start)) ?? "";
-  const hasRival =
-    others.some((at) => REDIRECTS.get(statement.stemAt(at)) !== ttl) ||
-    statement.is(start + 1, "or");
+  const hasRival = statuses.some(
+    (at) => REDIRECTS.get(statement.stemAt(at)) !== ttl && !statement.is(at - 1, "not"),
+  );
   const isClear = !hasRival && !ABOUT_CACHING.test(statement.text);
   if (isClear) statement.state([["browser", ttl]], { start, end: start + 1 });
-  else statement.doubt("words", { start, end: statement.tokens.length });
+  else statement.doubt("words", { start: statuses[0] ?? start, end: statement.tokens.length });
   return isClear;
 }

@@ -1,5 +1,5 @@
 import { DATA_NAME } from "../../text/data-name.ts";
-import { includesName, isPlural, isSameName } from "../../text/names.ts";
+import { includesName, isPlural, isSameName, nameWords } from "../../text/names.ts";
 import { knownAs, mentionedData, type NamedData, TARGET_AFTER } from "./find-data.ts";
 import { phraseAt } from "./match-phrase.ts";
 import { isStatusName } from "./read-comparisons.ts";
@@ -43,7 +43,11 @@ export function readPlacedData(
   // In kata's own notation, a name keeps its spelling.
   const first = statement.tokens[access.next];
   const isExact =
-    word?.verb.form === "own" && first?.followsArticle === false && first.text === found.name;
+    word?.verb.form === "own" &&
+    first?.followsArticle === false &&
+    first.kind !== "key" &&
+    found.start === access.next &&
+    statement.textOf(found) === found.name;
   return isExact ? found.name : (knownAs(around, found.name) ?? found.name);
 }
 
@@ -63,17 +67,23 @@ function inKey({ statement, next, around }: Access): NamedData | undefined {
   const [prefix = segments[0] ?? "", ...others] = segments.filter(isName);
   const isKnown = (name: string): boolean => knownAs(around, name) !== undefined;
   if (suffix === undefined && !isKnown(prefix) && others.some(isKnown)) return undefined;
-  // The key may spell the name of other data in the target, as `queue:1` does that of `queue_entries`.
-  const words = suffix === undefined && isKnown(prefix) ? [prefix, ...others] : [suffix ?? prefix];
-  const alike = around.data.filter(
-    ({ name, isInTarget }) => isInTarget && words.every((it) => includesName(name, it)),
-  );
-  if (
-    alike.some(({ name }) => !isSameName(name, suffix ?? prefix)) &&
-    (others.length > 0 || !isKnown(suffix ?? prefix))
-  )
-    return undefined;
-  return { name: suffix ?? prefix, start, end: start + (statement.is(start + 1, "=") ? 2 : 1) };
+  const name = suffix ?? prefix;
+  if (mayMeanOtherData(name, segments.filter(isName), around)) return undefined;
+  return { name, start, end: start + (statement.is(start + 1, "=") ? 2 : 1) };
+}
+
+/** Whether a key spells the name of other data in the target, as `video:viewers:1` does that of `unique_viewers`. */
+function mayMeanOtherData(
+  name: string,
+  segments: readonly string[],
+  { data }: Surroundings,
+): boolean {
+  const held = data.filter(({ isInTarget }) => isInTarget).map((it) => it.name);
+  const others = held.filter((it) => !isSameName(it, name));
+  const words = segments.flatMap(nameWords);
+  if (others.length === held.length)
+    return others.some((it) => words.some((word) => includesName(it, word)));
+  return segments.length > 1 && others.some((it) => words.every((word) => includesName(it, word)));
 }
 
 /** The name after `INSERT INTO`, `DELETE FROM` or `SELECT … FROM`, or between `UPDATE` and `SET` or `WHERE`. */
@@ -111,7 +121,9 @@ function afterCommand({ statement, next, around }: Access): NamedData | undefine
     statement.tokens[next]?.kind === "word" && !FUNCTION_WORDS.has(statement.stemAt(next));
   const name = isWord ? nameAt(statement, next) : undefined;
   if (name === undefined || knownAs(around, name.name) !== undefined) return name;
-  return mentionedData(statement, around).some(({ start }) => start === name.end)
+  const isAdjective =
+    CONTAINERS.has(statement.stemAt(name.end)) && !statement.is(name.end, "key value id");
+  return isAdjective || mentionedData(statement, around).some(({ start }) => start === name.end)
     ? undefined
     : name;
 }
