@@ -1,4 +1,5 @@
-import { gzipSync } from "node:zlib";
+import { constants, gzipSync } from "node:zlib";
+import { RESTORE_BYTES, sortBlock } from "./block-sort.ts";
 import { EXPAND_WORDS, shortenWords } from "./shorten-words.ts";
 
 /** The printable characters of ASCII, without those that could end a string or a script element. */
@@ -10,10 +11,14 @@ const PAIR_BITS = 13;
 
 /** A script that unpacks and runs this one. People send these pages by mail, and that makes them less than half as large. */
 export function selfUnpacking(script: string): string {
-  return `${declareBytes(gzipSync(shortenWords(script), { level: 9, memLevel: 7 }))}
+  const { ranks, firstRow } = sortBlock(shortenWords(script));
+  // After sorting, only runs repeat.
+  return `${declareBytes(gzipSync(ranks, { strategy: constants.Z_RLE }))}
+${RESTORE_BYTES}
 ${EXPAND_WORDS}
 const unpacked = new Blob([bytes]).stream().pipeThrough(new DecompressionStream("gzip"));
-const textContent = expandWords(new Uint8Array(await new Response(unpacked).arrayBuffer()));
+const ranks = new Uint8Array(await new Response(unpacked).arrayBuffer());
+const textContent = expandWords(restoreBytes(ranks, ${firstRow}));
 const element = Object.assign(document.createElement("script"), { type: "module", textContent });
 document.querySelector("script[type=module]").replaceWith(element);`;
 }
