@@ -16,9 +16,13 @@ export async function run(step: Step): Promise<void> {
           {
             name: "disk",
             test: /site.(engine.mount-contents|install-buffer|engine-messages)\.ts$/,
-            priority: 1,
+            priority: 4,
           },
-          { name: "start", test: /serve-page\.ts$/ },
+          { name: "start", test: /serve-page\.ts$/, priority: 3 },
+          // Each of these loads on first use, with what the groups above lack.
+          { name: "schedule", test: /read-schedule\.ts$/, priority: 2 },
+          { name: "agenda", test: /read-agenda\.ts$/, priority: 1 },
+          { name: "skills", test: /read-status\.ts$|read-readiness\.ts$/ },
         ],
       },
     },

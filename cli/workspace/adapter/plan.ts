@@ -1,5 +1,5 @@
 import { z } from "zod";
-import { warnIfDamaged, withSlashes } from "../../../graders/files/index.ts";
+import { withSlashes } from "../../../graders/files/index.ts";
 import { LANGUAGES } from "../../../graders/model/index.ts";
 import {
   languageFile,
@@ -9,24 +9,17 @@ import {
 } from "../../../graders/records/index.ts";
 import { LEVELS } from "../../../graders/rounds/index.ts";
 import {
-  addDays,
   dateOf,
   isCalendarDate,
   lessonNames,
-  makePlan,
-  readAgenda,
-  readKatas,
-  readSavedPlan,
-  readSchedule,
   readUnseenSystems,
-  type SavedPlan,
   savePlan,
   skipMilestones,
   technologyNames,
   technologyReading,
   readPackLessons,
 } from "../../../graders/study/index.ts";
-import type { PlanApi, PlanAnswers } from "../api/plan.ts";
+import type { PlanApi } from "../api/plan.ts";
 import { checked } from "./checked.ts";
 import { confined } from "./files/editable-file.ts";
 import type { LocalContext } from "./local-context.ts";
@@ -58,9 +51,12 @@ export function localPlan(ctx: LocalContext): PlanApi {
     language: z.enum(LANGUAGES).optional(),
   });
   return {
-    today: checked(z.void(), () => readAgenda(ctx)),
+    today: checked(z.void(), async () =>
+      (await import("../../../graders/study/status/read-agenda.ts")).readAgenda(ctx),
+    ),
     unseenSystems: checked(z.void(), () => readUnseenSystems(ctx)),
     setInterview: checked(Answers, async (answers) => {
+      const { planFor } = await import("./plan/plan-for.ts");
       const plan = await planFor(ctx, answers);
       if (answers.language !== undefined) {
         confined(ctx.cwd, withSlashes(languageFile("")));
@@ -68,10 +64,9 @@ export function localPlan(ctx: LocalContext): PlanApi {
       }
       savePlan(ctx.cwd, plan);
     }),
-    preview: checked(Answers, async (answers) => {
-      const plan = await planFor(ctx, answers);
-      return (await readSchedule(ctx, plan, await readKatas(ctx, answers.language))).standing;
-    }),
+    preview: checked(Answers, async (answers) =>
+      (await import("./plan/plan-for.ts")).previewPlan(ctx, answers),
+    ),
     skip: checked(z.object({ key: StepKey, isSkipped: z.boolean() }), ({ key, isSkipped }) => {
       for (const milestone of isSkipped ? [`skipped ${key}` as const] : skipMilestones(key))
         setMilestone(ctx.cwd, milestone, isSkipped);
@@ -83,15 +78,4 @@ export function localPlan(ctx: LocalContext): PlanApi {
       setMilestone(ctx.cwd, `read ${name}`, isRead),
     ),
   };
-}
-
-async function planFor(ctx: LocalContext, { when, ...choices }: PlanAnswers): Promise<SavedPlan> {
-  const interview = typeof when === "number" ? addDays(dateOf(ctx.now()), when) : when;
-  const current = warnIfDamaged(ctx, () => readSavedPlan(ctx.cwd), "A new plan replaces it.");
-  return await makePlan(
-    ctx,
-    { ...choices, interview },
-    current,
-    await readKatas(ctx, choices.language),
-  );
 }

@@ -8,7 +8,6 @@ import { findWorkspace } from "../../records/workspace.ts";
 import { readWalkThroughLog } from "../walk-throughs/walk-through-log.ts";
 import { readMetSystems } from "./met-systems.ts";
 import type { PlanStep } from "./plan-standing.ts";
-import { readSchedule } from "./read-schedule.ts";
 import { readSavedPlan } from "./saved-plan.ts";
 
 interface OwnCourse {
@@ -28,7 +27,9 @@ export async function readOwnCourse(loud: Context): Promise<OwnCourse> {
   const saved = warnIfDamaged(ctx, () => readSavedPlan(workspace));
   const schedule =
     saved &&
-    (await readSchedule(ctx, saved, {
+    (await (
+      await import("./read-schedule.ts")
+    ).readSchedule(ctx, saved, {
       index: await readIndex(ctx),
       records,
       language: preferredLanguage(workspace),
