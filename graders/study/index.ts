@@ -171,10 +171,9 @@ export { makePlan, type PlanWishes } from "./plan/make-plan.ts";
 export { itemKey, type PlanItem } from "./plan/plan-item.ts";
 export type { StudyPlan } from "./plan/plan-schema.ts";
 export type { DayStanding, PlanStanding, PlanStep } from "./plan/plan-standing.ts";
-export { skipMilestones } from "./plan/plan-work.ts";
 export { dailyMinutes, dayNumber, daysOf, loadPlan } from "./plan/plan.ts";
 export { readDrillScope } from "./plan/read-drill-scope.ts";
-export { readUnseenSystems } from "./plan/unseen-systems.ts";
+export { readUnseenDay, readUnseenSystems } from "./plan/unseen-systems.ts";
 export { readSchedule, type Schedule } from "./plan/read-schedule.ts";
 export { readSavedPlan, type SavedPlan, savePlan } from "./plan/saved-plan.ts";
 export {

@@ -4,6 +4,7 @@ import { findWorkspace } from "../../../graders/records/index.ts";
 import type { CliContext } from "../../context.ts";
 import { readOutline } from "../../workspace/adapter/designs/read-outline.ts";
 import { readWalkThrough } from "../../workspace/adapter/designs/read-walk-through.ts";
+import { packLines } from "../../workspace/api/repeated-lines.ts";
 import { COMPUTED } from "../../workspace/api/site-contents.ts";
 import { defaultSheet } from "../../workspace/designs/default-sheet.ts";
 
@@ -25,7 +26,7 @@ export async function computedAnswers(ctx: CliContext): Promise<Map<string, unkn
       for (const kind of ["candidate", "answers"] as const)
         values.set(COMPUTED.sheet(slug, kind), await defaultSheet(ctx, system, kind));
       const kept = origin === "built-in" ? builtInWalkThroughs : new Map<string, unknown>();
-      if (!kept.has(slug)) kept.set(slug, await readWalkThrough(workspace, slug));
+      if (!kept.has(slug)) kept.set(slug, packLines(await readWalkThrough(workspace, slug)));
       values.set(COMPUTED.walkThrough(slug), kept.get(slug));
     } catch (error) {
       if (!(error instanceof KataError)) throw error;

@@ -76,6 +76,9 @@ export function standIns(): Plugin {
         // The harness needs only `describe` and `test`, which vitest takes from its runner.
         if (id === "vitest" && importer.endsWith("define-spec.ts"))
           return this.resolve("@vitest/runner", importer);
+        // The first page loads paths.ts, but never asks where a package is installed.
+        if (id === "node:module" && importer.endsWith("paths.ts"))
+          return { id, external: true, moduleSideEffects: false };
         const standIn = replaced.has(resolve(dirname(importer), id))
           ? resolve(FOLDER, basename(id))
           : NODE_MODULES[id];

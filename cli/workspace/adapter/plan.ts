@@ -12,9 +12,9 @@ import {
   dateOf,
   isCalendarDate,
   lessonNames,
+  readUnseenDay,
   readUnseenSystems,
   savePlan,
-  skipMilestones,
   technologyNames,
   technologyReading,
   readPackLessons,
@@ -55,6 +55,9 @@ export function localPlan(ctx: LocalContext): PlanApi {
       (await import("../../../graders/study/status/read-agenda.ts")).readAgenda(ctx),
     ),
     unseenSystems: checked(z.void(), () => readUnseenSystems(ctx)),
+    unseenDay: checked(z.object({ system: z.string() }), ({ system }) =>
+      readUnseenDay(ctx, system),
+    ),
     setInterview: checked(Answers, async (answers) => {
       const { planFor } = await import("./plan/plan-for.ts");
       const plan = await planFor(ctx, answers);
@@ -67,10 +70,14 @@ export function localPlan(ctx: LocalContext): PlanApi {
     preview: checked(Answers, async (answers) =>
       (await import("./plan/plan-for.ts")).previewPlan(ctx, answers),
     ),
-    skip: checked(z.object({ key: StepKey, isSkipped: z.boolean() }), ({ key, isSkipped }) => {
-      for (const milestone of isSkipped ? [`skipped ${key}` as const] : skipMilestones(key))
-        setMilestone(ctx.cwd, milestone, isSkipped);
-    }),
+    skip: checked(
+      z.object({ key: StepKey, isSkipped: z.boolean() }),
+      async ({ key, isSkipped }) => {
+        const { skipMilestones } = await import("../../../graders/study/plan/plan-work.ts");
+        for (const milestone of isSkipped ? [`skipped ${key}` as const] : skipMilestones(key))
+          setMilestone(ctx.cwd, milestone, isSkipped);
+      },
+    ),
     readLessons: checked(z.void(), () =>
       [...readMilestones(ctx.cwd)].flatMap((it) => /^read (.+)/.exec(it)?.[1] ?? []),
     ),

@@ -15,6 +15,8 @@ export interface PlanApi {
   readonly today: Operation<void, Agenda>;
   /** The systems that the plan keeps unseen for a mock interview, each with that day. */
   readonly unseenSystems: Operation<void, Readonly<Record<string, number>>>;
+  /** That day for one system; null if the plan does not keep it unseen. */
+  readonly unseenDay: Operation<{ readonly system: string }, number | null>;
   /** Starts a plan, or fits the days that are left to these answers. */
   readonly setInterview: Operation<PlanAnswers, void>;
   /** The plan that `setInterview` would save. */

@@ -23,7 +23,7 @@ export const COMPUTED = {
   offers: "/computed/offers.json",
   /** Its `Outline`. */
   outline: (slug: string): string => `/computed/outlines/${slug}.json`,
-  /** Its `WalkThrough`, which repeats much and is therefore gzipped. */
+  /** Its `WalkThrough`, which repeats much: after `packLines`, and gzipped. */
   walkThrough: (slug: string): string => `/computed/answers/${slug}.walk-through.json.gz`,
   /** The text of `defaultSheet`. */
   sheet: (slug: string, kind: Audience): string => `/computed/${kind}/${slug}.sheet.json`,

@@ -2,6 +2,7 @@ import type { Context } from "../../model/context.ts";
 import { SILENT } from "../../model/silent.ts";
 import { findWorkspace } from "../../records/workspace.ts";
 import { readDesignLog } from "../skills/first-designs/design-log.ts";
+import { readWalkThroughLog } from "../walk-throughs/walk-through-log.ts";
 import { readOwnCourse } from "./read-own-course.ts";
 
 /** The systems that the user has yet to meet, in a mock interview of their plan, each with that day. */
@@ -18,4 +19,11 @@ export async function readUnseenSystems(ctx: Context): Promise<Record<string, nu
     if (kind === "round" && state !== "done" && !extra) days[slug] = day;
   }
   return days;
+}
+
+/** The day of one such system. A walk-through that was opened before needs no schedule, which the site would download. */
+export async function readUnseenDay(ctx: Context, slug: string): Promise<number | null> {
+  const log = readWalkThroughLog(SILENT, findWorkspace(ctx.cwd));
+  if (log.some(({ system }) => system === slug)) return null;
+  return (await readUnseenSystems(ctx))[slug] ?? null;
 }

@@ -9,8 +9,6 @@ import { cameInsisting } from "../../controls/insisting.ts";
 import { useData } from "../../data/use-workspace.ts";
 import { useSystem } from "./use-system.ts";
 
-const KEY = ["unseen systems"];
-
 interface Props {
   readonly slug: string;
   readonly children: ReactNode;
@@ -19,13 +17,14 @@ interface Props {
 /** Holds back our answer to a system that the plan keeps for a mock interview, until the user asks again. */
 export function UnseenGate({ slug, children }: Props): ReactNode {
   const queries = useQueryClient();
-  const { [slug]: day, ...others } = useData(KEY, ({ plan }) => plan.unseenSystems());
+  const key = ["unseen day", slug];
+  const day = useData(key, ({ plan }) => plan.unseenDay({ system: slug }));
   const [isInsisting, setInsisting] = useState(cameInsisting);
-  if (day === undefined || isInsisting) return children;
+  if (day === null || isInsisting) return children;
   const insist = (): void => {
     setInsisting(true);
     // So that the next page of this answer does not ask again.
-    queries.setQueryData(KEY, others);
+    queries.setQueryData(key, null);
   };
   return <Warning slug={slug} day={day} insist={insist} />;
 }

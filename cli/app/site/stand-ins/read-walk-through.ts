@@ -1,4 +1,5 @@
 import type { WalkThrough } from "../../../../graders/designs/index.ts";
+import { type PackedLines, unpackLines } from "../../../workspace/api/repeated-lines.ts";
 import { COMPUTED } from "../../../workspace/api/site-contents.ts";
 import { readComputedOfSystem } from "../engine/read-computed.ts";
 
@@ -7,8 +8,8 @@ export async function readWalkThrough(
   workspace: string,
   slug: string,
 ): Promise<WalkThrough | null> {
-  const known = readComputedOfSystem<WalkThrough>(workspace, slug, COMPUTED.walkThrough(slug));
-  if (known !== undefined) return known;
+  const known = readComputedOfSystem<PackedLines>(workspace, slug, COMPUTED.walkThrough(slug));
+  if (known !== undefined) return unpackLines(known);
   const original = await import("../../../workspace/adapter/designs/read-walk-through.ts");
   return await original.readWalkThrough(workspace, slug);
 }
