@@ -16,7 +16,7 @@ export function sortBlock(bytes: Uint8Array): SortedBlock {
   let count = 0;
   for (const start of starts) {
     if (start === 0) continue;
-    const byte = bytes[start - 1]!;
+    const byte = bytes[start - 1] ?? 0;
     const rank = recent.indexOf(byte);
     recent.copyWithin(1, 0, rank);
     recent[0] = byte;
@@ -30,13 +30,13 @@ function sortedSuffixes(bytes: Uint8Array): number[] {
   const { length } = bytes;
   const compare = (a: number, b: number): number => {
     for (; a < length && b < length; a++, b++)
-      if (bytes[a] !== bytes[b]) return bytes[a]! - bytes[b]!;
+      if (bytes[a] !== bytes[b]) return (bytes[a] ?? 0) - (bytes[b] ?? 0);
     return b - a;
   };
   // Many short lists sort faster than one long list.
   const byFirstTwoBytes = Array.from({ length: 256 * 256 }, (): number[] => []);
   for (let start = 0; start <= length; start++)
-    byFirstTwoBytes[256 * (bytes[start] ?? 0) + (bytes[start + 1] ?? 0)]!.push(start);
+    byFirstTwoBytes[256 * (bytes[start] ?? 0) + (bytes[start + 1] ?? 0)]?.push(start);
   return byFirstTwoBytes.flatMap((starts) => starts.toSorted(compare));
 }
 
