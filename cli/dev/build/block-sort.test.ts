@@ -17,8 +17,8 @@ test("any bytes come back", () => {
   fc.assert(comesBack, { seed: 1, numRuns: 20, examples: [[[]], [[0, 0, 0]], [[255]]] });
 });
 
-test("repeats become runs of zeros", () => {
-  const word = "cache";
+test("a repeated word becomes one run of zeros for each letter", () => {
+  const word = "abcd";
   const { ranks } = sortBlock(Buffer.from(word.repeat(100)));
-  expect(ranks.filter((rank) => rank > 0).length).toBeLessThanOrEqual(word.length);
+  expect(ranks.filter((rank) => rank > 0)).toHaveLength(word.length);
 });
