@@ -4,6 +4,7 @@ import type { Locator } from "playwright-core";
 import { describe, expect } from "vitest";
 import { format2System } from "../../../graders/compat/frozen-systems.ts";
 import { PACKAGE_ROOT } from "../../../graders/files/package-root.ts";
+import { participantId } from "../../../graders/model/index.ts";
 import { startSession } from "../../../graders/rounds/design/start-session.ts";
 import { IN_BROWSER, test } from "./chromium.ts";
 import { awkwardFolder } from "./run-cli.ts";
@@ -53,7 +54,9 @@ describe("steps on the whiteboard", IN_BROWSER, () => {
 
     expect(await page.evaluate(SAFE)).toEqual(["safe", 2]);
     expect(await page.evaluate("performance.getEntriesByType('resource').length")).toBe(0);
-    expect(await board.save(FILE)).toContain(`loop every 10s\n    Service-)${TAG}: write clicks`);
+    expect(await board.save(FILE)).toContain(
+      `loop every 10s\n    Service-)${participantId(TAG)}: write clicks`,
+    );
   });
 
   test("keys alone scope, draw, trace and review, on screens that are short and accessible", async ({

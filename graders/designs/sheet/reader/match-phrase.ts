@@ -132,6 +132,10 @@ function fillSlot(
 ): Filled | undefined {
   const token = tokens[at];
   if (slot === undefined || token === undefined) return undefined;
+  if (slot === "columns") {
+    const close = tokens.findIndex((it, n) => n > at && it.text === ")");
+    return token.text === "(" && close > 0 ? { end: close + 1, value: "" } : undefined;
+  }
   if (slot === "column" || slot === "id") {
     const column = columnAt(tokens, at);
     return slot === "column" || lastWord(column?.value ?? "") === "id" ? column : undefined;
@@ -159,7 +163,7 @@ function timeIn({ kind, text }: Token, slot: string): string | undefined {
 /** A column's name: `status`, `drivers.status`, `(status)` or "user ID". */
 function columnAt(tokens: readonly Token[], at: number): Filled | undefined {
   const [token, next, third] = tokens.slice(at, at + 3);
-  if (token?.text === "(" && third?.text === ")") {
+  if (["()", "{}"].includes(`${token?.text}${third?.text}`)) {
     const inner = columnAt(tokens, at + 1);
     return inner && { ...inner, end: at + 3 };
   }

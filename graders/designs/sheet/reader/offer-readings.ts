@@ -11,7 +11,7 @@ import { readLabel } from "./read-label.ts";
 import type { Doubt, ReadPart, Reading, Surroundings } from "./reading.ts";
 import { tokenize } from "./tokenize.ts";
 import { usualSurroundings } from "./usual-surroundings.ts";
-import { MISSING } from "./word-lists.ts";
+import { MISSING, STORAGE_TECHNIQUES } from "./word-lists.ts";
 
 /** So many of the first readings are offered together with each answer to the label's next doubt. */
 const MAX_COMBINED = 3;
@@ -141,7 +141,8 @@ function statuses(
   const value = tokenize(words).at(-1)?.text ?? "";
   const looksLikeStatus =
     /^(?:[\p{Lu}_]{3,}|\p{L}+ed)$/u.test(value) || /\bas \p{L}+$/u.test(words) || value === "sent";
-  if (verb !== "write" || !looksLikeStatus) return [];
+  if (verb !== "write" || !looksLikeStatus || STORAGE_TECHNIQUES.has(value.toLowerCase()))
+    return [];
   const column = dataNamed(around, data)?.columns.find(isStatusName) ?? "status";
   const values = [...readColumnValues(attributes.get("set")), { column, value }];
   return [{ pairs: [["set", storeColumnValues(values)]], meaning: "the row's new status" }];

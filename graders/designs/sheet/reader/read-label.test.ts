@@ -10,6 +10,10 @@ function readingOf(line: string) {
 describe("a line with one reading needs no confirmation", () => {
   test.each([
     ["update audits", "write audits [mode=update]"],
+    [
+      "INSERT INTO orders ON CONFLICT (user_id, key) DO NOTHING",
+      "write orders [guard=unique, mode=insert]",
+    ],
     ["insert into links", "write links [mode=insert]"],
     ["INSERT INTO app.clicks (id, at)", "write clicks [mode=insert]"],
     [
@@ -145,6 +149,8 @@ describe("a line with one reading needs no confirmation", () => {
     ["API->Kafka: PaymentCreated", "send"],
     ["API->Redis: GET aZ93k1", "read links"],
     ["API->DB: for each tweet, insert into feeds", "write feeds [mode=insert]"],
+    ["API->Stripe: POST /charges with Idempotency-Key: {orderId}", "call other [key=by:orderId]"],
+    ["API->Redis: GET link:1 (Cache-Control: public, max-age=2)", "read links [ttl=2s]"],
     ["Client->API: Hold seats", ""],
     ["Client->API: GET /feed?timeout=30", ""],
     ["Client->API: Poll every 2s", "{every=2s}"],

@@ -1,7 +1,7 @@
 /**
  * Other spellings of the phrases, by operations. Rows of: pattern | attributes.
  * In a pattern, `a/b` is either word, `a?` is optional, and a slot such as `{duration}` takes a value.
- * `{id}` takes a column whose name ends in "ID", and `{period}` a duration or a bare unit.
+ * `{id}` takes a column whose name ends in "ID", `{columns}` a list in parentheses, and `{period}` a duration or a bare unit.
  * A row without attributes is understood, and changes nothing.
  */
 export const SPELLINGS: Readonly<Record<string, string>> = {
@@ -9,9 +9,9 @@ export const SPELLINGS: Readonly<Record<string, string>> = {
     nx | guard=unique, mode=insert
     only? if it? is? absent | guard=unique, mode=insert
     only? if it? does? is? not already? exist/present | guard=unique, mode=insert
-    on conflict do nothing | guard=unique, mode=insert
     on conflict {column} do nothing | guard=unique, column={column}, mode=insert
-    on conflict {column}? do update | mode=overwrite
+    on conflict {columns}? do nothing | guard=unique, mode=insert
+    on conflict {columns}? do update | mode=overwrite
     on duplicate key update | mode=overwrite
     with? short hash as key | id=short-hash
     ex/ttl =/:? {number} | ttl={number}s
@@ -29,6 +29,7 @@ export const SPELLINGS: Readonly<Record<string, string>> = {
     in? one/1/single tx/txn/transaction | isTransaction=yes
     in tx/txn/transaction | isTransaction=yes`,
   read: `
+    cache? control? :? public? ,? max age = {number} | ttl={number}s
     for update skip? locked/nowait? | guard=lock
     order/group/sorted by {column} asc/desc? |
     limit/offset {number} |`,
