@@ -7,8 +7,6 @@ const NUMBER_WORDS =
     " ",
   );
 const TENS = "twenty thirty forty fifty sixty seventy eighty ninety".split(" ");
-/** A pattern for a number below 100 in words. */
-const SPELLED_NUMBER = `(?:(?:${TENS.join("|")})[ -])?(?:${[...TENS, ...NUMBER_WORDS].join("|")})`;
 const MAGNITUDE = "(?=(?:hundred|thousand|million|billion|trillion)\\b)";
 
 type Rewrite = readonly [pattern: RegExp, replacement: string | ((...found: string[]) => string)];

@@ -5,6 +5,7 @@ import { calculateSheet } from "../../designs/review/verdict/calculate-sheet.ts"
 import { parseDesignFile } from "../../designs/sheet/document/parse-worksheet.ts";
 import { findSystems } from "../../designs/task/find-systems.ts";
 import { PACKAGE_ROOT } from "../../files/package-root.ts";
+import { withoutValues } from "../../fixtures/answers-without-values.ts";
 import { editedSheet } from "../../fixtures/design-sheet.ts";
 import { defenseQuestions } from "./defense.ts";
 
@@ -36,7 +37,9 @@ ${answer}`,
 });
 
 test("no model answer gives away a challenge that is still open", () => {
-  const questions = questionsOn("uber", (answer) => answer.replace("guard=state", "guard=check"));
+  const questions = questionsOn("uber", (answer) =>
+    withoutValues("uber", answer).replace("guard=state", "guard=check"),
+  );
   expect(questions.map(({ ask }) => ask)).not.toContain(TWO_RIDERS.followUp.ask);
   expect(questions).toHaveLength(5);
 });

@@ -206,12 +206,12 @@ test("an answer that was given aloud, or any typed one, is left to the candidate
 
 test("a line in English is cleared up first, and keeps its words", async () => {
   const round = begin(
-    shortenerSheet().replace("write links [id=short-random, mode=insert]", "INSERT the link"),
+    shortenerSheet().replace("write links [id=short-random, mode=insert]", "jot down the link"),
   );
   await round.passUntil("entry");
   expect(round.session.open?.probe.entry).toBe("basic.requests");
-  await round.say("a");
-  expect(round.sheet).toContain("write links [] INSERT the link");
+  await round.say("b");
+  expect(round.sheet).toContain("write links // jot down the link");
 });
 
 test("in edition 3, the open question of an older log takes its option, and the challenges follow", async () => {

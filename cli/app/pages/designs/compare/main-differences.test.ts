@@ -16,11 +16,12 @@ import {
   type Worksheet,
 } from "../../../../../graders/designs/index.ts";
 import { PACKAGE_ROOT } from "../../../../../graders/files/package-root.ts";
+import { withoutValues } from "../../../../../graders/fixtures/answers-without-values.ts";
 import { mainDifferences, topicsOf } from "./topics-of.ts";
 
 function setUp(slug: string) {
   const system = loadSystem(PACKAGE_ROOT, slug);
-  const task = system.design!;
+  const task = { ...system.design!, answer: withoutValues(slug, system.design!.answer) };
   const format = formatOf(task);
   const { edition = 1 } = task;
   const front = { format: format.number, system: slug, version: system.version, edition, set: {} };
