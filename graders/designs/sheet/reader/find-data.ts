@@ -31,7 +31,7 @@ export function readKnownData(
   const outside = named.filter(({ start }) => statement.tokens[start]?.depth === 0);
   const [found] = [...targets, ...outside, ...named];
   if (found === undefined) return onlyDataOfTarget(statement, around);
-  // "inbox messages" may be either table, if the target holds both.
+  // "user feeds" may be either table, if the target holds both.
   const modifier = mentionedData(statement, around).find(({ end }) => end === found.start);
   if (modifier !== undefined && dataNamed(around, modifier.name)?.isInTarget === true)
     return undefined;
@@ -141,7 +141,7 @@ function onlyDataOfTarget(statement: Statement, around: Surroundings): string | 
     const { kind, stem = "", text = "", depth = 0 } = statement.tokens[at] ?? {};
 
     if (kind === "key") return false;
-    // A word with a digit, as in `GET aZ93k1`, is an ID.
+    // A word with a digit, as in `GET q7x2`, is an ID.
     const isGeneral =
       /\d/.test(text) || CONTAINERS.has(stem) || FUNCTION_WORDS.has(stem) || MEMORY.has(stem);
     return (

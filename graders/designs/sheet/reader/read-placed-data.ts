@@ -115,7 +115,7 @@ function sqlKeywordAt({ statement, next }: Access): number | undefined {
   return isInsert || isDelete ? next : undefined;
 }
 
-/** A Redis command's first argument. In `MGET latest prices` and `EXPIRE 60`, that is no key. */
+/** A Redis command's first argument. In `MGET newest links` and `EXPIRE 60`, that is no key. */
 function afterCommand({ statement, next, around }: Access): NamedData | undefined {
   const isWord =
     statement.tokens[next]?.kind === "word" && !FUNCTION_WORDS.has(statement.stemAt(next));
@@ -205,7 +205,7 @@ function isFollowedByNoun(access: Access, { end }: Span): boolean {
   );
 }
 
-/** The word at a token, with any words that hyphens join to it. Of `app.snippets`, the table. */
+/** The word at a token, with any words that hyphens join to it. Of `public.links`, the table. */
 function nameAt(statement: Statement, start: number): NamedData | undefined {
   const token = statement.tokens[start];
   if (token === undefined || token.kind === "mark" || !statement.isOpen(start)) return undefined;

@@ -157,7 +157,7 @@ function atStore(statement: Statement, around: Surroundings, word: Word | undefi
   return operation === undefined ? UNKNOWN : { operation, word };
 }
 
-/** In "release the lock, update the cache", an unknown verb does something else to data before the known verb. */
+/** In "free the seats, update the cache", an unknown verb does something else to data before the known verb. */
 function followsOtherAction(statement: Statement, word: Word, around: Surroundings): boolean {
   const [first = 0] = statement.openIn();
   const isEachClause = (start: number): boolean =>
