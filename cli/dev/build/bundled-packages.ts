@@ -15,10 +15,11 @@ export const WITHOUT_OUR_SIDE_EFFECTS: NonNullable<InputOptions["treeshake"]> = 
 
 /** Writes the licenses of the packages that a bundle includes into its folder. */
 export function writeNotices(step: Step, dir: string, notices: readonly string[]): void {
-  step.write(
-    join(dir, "THIRD_PARTY_NOTICES"),
-    `${["The files in this folder include code from these packages.", ...notices].join("\n\n")}\n`,
-  );
+  step.write(join(dir, "THIRD_PARTY_NOTICES"), noticesText(notices));
+}
+
+export function noticesText(notices: readonly string[]): string {
+  return `${["The files in this folder include code from these packages.", ...notices].join("\n\n")}\n`;
 }
 
 /** One for each package that a bundle includes, and for each that those have inlined. */

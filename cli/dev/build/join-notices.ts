@@ -1,6 +1,6 @@
 import { readFileSync } from "node:fs";
-import type { Bundle } from "./bundle.ts";
-import { licenseNotices, writeNotices } from "./bundled-packages.ts";
+import { type Bundle, writeServed } from "./bundle.ts";
+import { licenseNotices, noticesText } from "./bundled-packages.ts";
 import type { Step } from "./step.mjs";
 
 /** The folders that several steps write bundles into. */
@@ -16,13 +16,13 @@ export function keepNotices(step: Step, name: BundleName, files: Bundle): void {
   step.write(noticesFile(name), JSON.stringify(licenseNotices(files)));
 }
 
-/** Build step: writes one file of notices for all the bundles in a folder. */
+/** Build step: writes one file of notices for all the bundles in a folder, stored as those bundles are. */
 export function run(step: Step): void {
   for (const [folder, names] of Object.entries(BUNDLES_BY_FOLDER)) {
     const files = names.map(noticesFile);
     step.reads(...files);
     const notices = files.flatMap((file) => JSON.parse(readFileSync(file, "utf8")) as string[]);
-    writeNotices(step, folder, [...new Set(notices)]);
+    writeServed(step, `${folder}/THIRD_PARTY_NOTICES`, noticesText([...new Set(notices)]));
   }
 }
 

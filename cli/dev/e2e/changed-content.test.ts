@@ -92,7 +92,7 @@ test("progress on a removed stage, fix, flaw and follow-up still opens, and stay
   const assistant = await Assistant.spawn(folder, {
     XDG_STATE_HOME: join(home.dir, ".local/state"),
   });
-  expect(await assistant.call("next_in_plan")).toMatch(/day/i);
+  expect(await assistant.call("next_in_plan")).toMatch(/^Next: Finish your mock interview/);
 
   const logs = ["walk-throughs", "drills"].map((name) => `practice/.kata/${name}.ndjson`);
   const stored = logs.map((file) => home.read(file));
