@@ -18,6 +18,8 @@ interface Props {
   /** Whether the talking is over, and the candidate completes the sheet for kata's grade. */
   readonly isHandingIn: boolean;
   readonly setHandingIn: (isHandingIn: boolean) => void;
+  /** Whether events are being stored. Until they are, further events would be refused as out of date. */
+  readonly isLogging: boolean;
   readonly log: (events: readonly UntimedEvent[]) => unknown;
 }
 
@@ -91,7 +93,7 @@ function Moves({ session, blank, setHandingIn, log }: Props): ReactElement {
   );
 }
 
-function HandIn({ setHandingIn, log }: Props): ReactElement {
+function HandIn({ isLogging, setHandingIn, log }: Props): ReactElement {
   const { sheet, hasBoard } = useWhiteboard();
   return (
     <>
@@ -102,6 +104,9 @@ function HandIn({ setHandingIn, log }: Props): ReactElement {
       </p>
       <div className="moves">
         <Button
+          // A disabled button takes no focus, so it is mounted again.
+          key={String(isLogging)}
+          disabled={isLogging}
           variant="primary"
           autoFocus
           onClick={() =>

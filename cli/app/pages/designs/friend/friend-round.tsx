@@ -60,6 +60,7 @@ export function FriendRound({ round }: { readonly round: StoredRound }): ReactEl
     <FriendPanel
       session={session}
       blank={page.markdown}
+      isLogging={log.isPending}
       isHandingIn={isHandingIn}
       setHandingIn={setHandingIn}
       log={(added) => !log.isPending && log.mutate(added)}
