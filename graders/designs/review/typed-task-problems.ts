@@ -32,7 +32,8 @@ function problemsIn(task: DesignTask, value: unknown, place: Place): [Place, str
   if (Array.isArray(value) && parent === "has") {
     const problems = value.flatMap(
       (it: string) =>
-        attributeProblem(task, field ?? "", it === "by" ? "by:key" : it.replace(/^[<>]/, "")) ?? [],
+        attributeProblem(task, field ?? "", it === "by" ? "by:key" : it.replace(/^[<>~]/, "")) ??
+        [],
     );
     return problems.map((it) => [place, withoutPeriod(statementOf(it))]);
   }

@@ -5,6 +5,7 @@ import { DataFlow } from "./data-flow.ts";
 import { BoxKind, Condition, Conditions, Step, StepCondition, Words } from "./condition.ts";
 import { NEWEST_EDITION } from "./editions/editions.ts";
 import { Amount, Id, since, sinceEdition, SkillId, Text } from "./fields.ts";
+import { LogicQuestion } from "./logic-question.ts";
 import { Lookup } from "./lookup.ts";
 import { LETTERS } from "./option-letters.ts";
 import { SlidingWindow, Stall } from "./timed-work.ts";
@@ -227,6 +228,7 @@ export const DesignTask = z.strictObject({
   hotKeys: z.array(HotKey).default([]),
   incidents: z.record(Id, TaskIncident).optional(),
   questions: z.record(Id, Question),
+  logic: z.record(Id, LogicQuestion).optional(),
   /** The text of `<slug>/answer.md`, which is filled in when the definition is read. */
   answer: z.string(),
   coreRequests: z.array(Id).min(1).max(4).optional(),

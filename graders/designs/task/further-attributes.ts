@@ -1,6 +1,7 @@
 import { type Attribute, ATTRIBUTES, DURATION, isAttributeName } from "./attributes.ts";
 import { COLUMN_VALUES } from "./column-values.ts";
 import type { DesignTask } from "./design-parts.ts";
+import { logicChoices } from "./logic-question.ts";
 import { POLICY_ATTRIBUTES } from "./policy-attributes.ts";
 
 /* The attributes that only some tasks or designs are asked for. */
@@ -168,7 +169,7 @@ export const RUNS = "runs";
 
 /** A general attribute, or the answer to a question that only some tasks raise. */
 export function attributeOf(
-  { questions, retiredQuestions, requests }: DesignTask,
+  { questions, retiredQuestions, logic = {}, requests }: DesignTask,
   name: string,
 ): Attribute | undefined {
   if (isAttributeName(name)) return ATTRIBUTES[name];
@@ -180,6 +181,9 @@ export function attributeOf(
   if (conditions.flat().some((it) => "field" in it && it.field === name))
     return { ...ATTRIBUTES.column, ask: `Which of your fields or columns holds the ${name}?` };
   const question = questions[name];
+  const asked = logic[name];
+  if (asked !== undefined && question?.at === undefined)
+    return { ask: asked.ask, choices: logicChoices(asked) };
   if (question?.at === undefined && name === RUNS) {
     const labels = Object.entries(requests).map(([id, { label }]) => [id, label] as const);
     return {
@@ -191,7 +195,7 @@ export function attributeOf(
     if (/^(?:read|write|send|push|work|call)\w*By$/.test(name)) return STAND_IN;
     return /^\w+(?:Step|Fix)\d*$/.test(name) ? STEP_PICK : LATER_ATTRIBUTES.get(name);
   }
-  const options = [...question.options, SOMETHING_ELSE];
+  const options = [...question.options, ...(asked?.options ?? []), SOMETHING_ELSE];
   const choices = Object.fromEntries(options.map(({ id, text }) => [id, text]));
   return { ask: question.ask, choices };
 }

@@ -37,6 +37,8 @@ export const DESIGN_PARTS: readonly DescribedPart[] = [
       "The reads by due time or by place. From the third edition on, an index must serve each that a design sends to a `sql` or `kv` box.",
     questions:
       "Multiple-choice questions about what a diagram cannot show, each under a name that answers use. It may be `{}`.",
+    logic:
+      "Questions about a branch, a check or a clock that steps leave open, each under a name. From the fifth edition on, kata asks them. A challenge covers one as `question.<name>`.",
     claims:
       "From the third edition: what requests take and must give back, such as a seat. Write one entry for each occasion: the normal end, and a holder that goes silent.",
     stalls: "From the fourth edition: work that a job or a durable timer must take up again.",

@@ -1,4 +1,5 @@
 import { Question, Request } from "../../task/design-parts.ts";
+import { LogicOption, LogicQuestion } from "../../task/logic-question.ts";
 import { type DescribedPart, part, SINCE_EDITION } from "./part.ts";
 
 const Option = Question.shape.options.element;
@@ -144,5 +145,26 @@ export const REQUEST_PARTS: readonly DescribedPart[] = [
       "Conditions that meet the need. One of them is enough. If none holds, kata asks “Which step does this?” where a step differs only by having the candidate's own name for the data, or by being in a request's background work instead of a job. Worksheets store that answer under the need's place in the list, so add new needs at the end.",
     show: "How to show it in a design. With this text, an unmet need is put to the candidate as a question. Without it, the answer is marked wrong.",
     sinceEdition: SINCE_EDITION,
+  }),
+  part("Question about logic", LogicQuestion, {
+    ask: "The question.",
+    skill: "The skill that it tests.",
+    at: "The steps that raise it. The first that matches takes the answer.",
+    unless: "Designs that already show a correct answer, and are not asked.",
+    options: "The answers, worded alike. kata adds “Something else”.",
+  }),
+  part("Design that shows its logic", LogicQuestion.shape.unless.unwrap().element, {
+    allOf: "Conditions that must all hold.",
+  }),
+  part("Answer about logic", LogicOption, {
+    id: "A pick writes `[<question>=<id>]` into the step.",
+    text: "The answer, as a sentence.",
+    consequence: "What goes wrong, if the answer is wrong.",
+    saidBy: "Attributes that give this answer. A pick writes a single attribute instead of `id`.",
+    needs: "What the design must have.",
+  }),
+  part("Need of an answer about logic", LogicOption.shape.needs.unwrap().element, {
+    lacks: "What is missing otherwise.",
+    anyOf: "Conditions, of which one must hold.",
   }),
 ];

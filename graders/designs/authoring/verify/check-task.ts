@@ -79,6 +79,9 @@ const CONDITIONS = [
   "design.claims.*.lasts.unless.*",
   "design.questions.*.at.*",
   "design.questions.*.options.*.needs.*.anyOf.*",
+  "design.logic.*.at.*",
+  "design.logic.*.unless.*.allOf.*",
+  "design.logic.*.options.*.needs.*.anyOf.*",
 ];
 
 const EXAMPLES: Readonly<Record<Kind, string>> = {
@@ -130,7 +133,7 @@ export function checkTask(system: System, task: DesignTask, format: SheetFormat)
 }
 
 function headlineTopics(task: DesignTask): string[] {
-  const { data, requests, claims = [], incidents = {}, questions } = task;
+  const { data, requests, claims = [], incidents = {}, questions, logic } = task;
   return [
     "twice.provider",
     ...Object.keys(data).flatMap((id) => [`race.${id}`, `twice.${id}`, `stale.${id}`]),
@@ -140,7 +143,7 @@ function headlineTopics(task: DesignTask): string[] {
     ]),
     ...claims.map(({ id }) => `claim.${id}`),
     ...Object.keys(incidents).map((id) => `incident.${id}`),
-    ...Object.keys(questions).map((id) => `question.${id}`),
+    ...Object.keys({ ...questions, ...logic }).map((id) => `question.${id}`),
   ];
 }
 

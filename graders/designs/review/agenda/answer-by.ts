@@ -10,7 +10,12 @@ import { attributeOf, STAND_IN, STEP_PICK } from "../../task/further-attributes.
  */
 export type AnswerBy = "phrase" | "newStep" | "setting" | "reading";
 
-const SETTINGS = new Set(["ask-policy", "ask-partition-keys", "ask-what-spreads"]);
+const SETTINGS = new Set([
+  "ask-task-question",
+  "ask-policy",
+  "ask-partition-keys",
+  "ask-what-spreads",
+]);
 
 export function answerBy(task: DesignTask, { rule, choices }: OpenQuestion): AnswerBy {
   if (SETTINGS.has(rule)) return "setting";

@@ -117,7 +117,7 @@ function topicOf(task: DesignTask, check: string, finding: DraftFinding): Topic 
   const lacking = finding.topic === "schema" ? skillOfFinding(finding.rule) : undefined;
   if (lacking === "retries" || lacking === "races") return TOPIC_OF_SKILL[lacking];
   const { reason } = (finding.params ?? {}) as PlaceParams;
-  const questions = { ...task.questions, ...task.retiredQuestions };
+  const questions = { ...task.questions, ...task.logic, ...task.retiredQuestions };
   const flaws = Object.values(task.requests).flatMap((request) => request.flaws);
   const skill =
     familyOf(check) === "question"

@@ -23,6 +23,7 @@ export function assumedFor(
     const { assumes, options } = question;
     const correct = options.flatMap((it) => (it.consequence === undefined && it.id) || []);
     const isStated =
+      blueprint.task.logic?.[id] !== undefined ||
       statedAnswer(blueprint, id, question) !== undefined ||
       blueprint.hops.some((it) => correct.includes(it.attributes[id] ?? ""));
     if (assumes !== undefined && !isStated && coversCheck(challenge, `question.${id}`))

@@ -54,13 +54,13 @@ function stepQuestion(
   steps: readonly [AskedStep, ...AskedStep[]],
   source: ReadonlyMap<number, string>,
 ): OpenQuestion {
-  const [{ attribute, choices }] = steps;
+  const [{ attribute, choices, settings }] = steps;
   const assumes = steps.find((it) => it.assumes !== undefined)?.assumes;
-  const editsFor = (value: string): NumberedLine[] => {
+  const editsFor = (name: string, value: string): NumberedLine[] => {
     const edited = new Map<number, string>();
     for (const { line, part } of steps) {
       const text = edited.get(line) ?? source.get(line) ?? "";
-      edited.set(line, withAttribute(text, part, attribute, value));
+      edited.set(line, withAttribute(text, part, name, value));
     }
     return [...edited].map(([line, text]) => ({ line, text }));
   };
@@ -68,11 +68,10 @@ function stepQuestion(
     ...namingAll(steps),
     kind: "rule",
     lines: [...new Set(steps.map(({ line }) => line))],
-    choices: Object.entries(choices).map(([value, meaning]) => ({
-      answer: `${attribute}=${value}`,
-      meaning,
-      edits: editsFor(value),
-    })),
+    choices: Object.entries(choices).map(([id, meaning]) => {
+      const [name, value] = settings?.[id] ?? [attribute, id];
+      return { answer: `${name}=${value}`, meaning, edits: editsFor(name, value) };
+    }),
     ...(assumes && { assumes }),
   };
 }

@@ -180,8 +180,9 @@ export function hasAttributes({ attributes }: Hop, wanted: Record<string, string
   });
 }
 
-/** Matches an attribute's value with a pattern: `by` matches any `by:key`, and `>1s` or `<1s` compare durations. */
+/** Matches an attribute's value with a pattern: `by` matches any `by:key`, `~word` a part, and `>1s` or `<1s` durations. */
 function isValue(value: string, wanted: string): boolean {
+  if (wanted.startsWith("~")) return value.toLowerCase().includes(wanted.slice(1));
   if (wanted.startsWith(">")) return (secondsOf(value) ?? 0) > (secondsOf(wanted.slice(1)) ?? 0);
   if (wanted.startsWith("<"))
     return (secondsOf(value) ?? Infinity) < (secondsOf(wanted.slice(1)) ?? 0);

@@ -16,6 +16,7 @@ import { ELSEWHERE } from "../tables/picked-fields.ts";
 import { isUniqueOnTrust } from "../tables/rival-keys.ts";
 import { isDescriptive } from "../tables/step-columns.ts";
 import { isGuarded } from "../steps/guards.ts";
+import { logicFindings, stepsWithLogic } from "./asked-logic.ts";
 import { anyOf, hasAttributes, holds, type Truth } from "./conditions.ts";
 import { optionAt, optionSaidBy } from "./said-answers.ts";
 import { stepsRaising } from "./task-questions.rule.ts";
@@ -68,7 +69,7 @@ export const DRAWN_ANSWERS_RULE: Rule<typeof MESSAGES> = {
   since: 4,
   statement: "Your steps, tables and API must show how the design works.",
   stage: "sheet",
-  check: ({ calculation }) => checkDrawnAnswers(calculation.blueprint),
+  check: ({ calculation }) => checkAnswers(calculation.blueprint),
   believes: unclearAnswers,
   messages: MESSAGES,
 };
@@ -83,6 +84,20 @@ export function questionsRaisedBy(blueprint: Blueprint): [string, Question][] {
       !blueprint.sketched.includes(question.about ?? "") &&
       (question.at === undefined || stepsRaising(blueprint, question).length > 0),
   );
+}
+
+/** A question about logic shares its check with the retired question of the same name, whose failure comes first. */
+function checkAnswers(blueprint: Blueprint): Check[] {
+  const checks = new Map(checkDrawnAnswers(blueprint).map((check) => [check.id, check]));
+  for (const [name, question] of Object.entries(blueprint.task.logic ?? {})) {
+    const id = `question.${name}`;
+    const drawn = checks.get(id) ?? { id, label: question.ask, weight: 0, faults: [] };
+    const hasFailed = drawn.faults.some(({ isQuestion }) => isQuestion !== true);
+    if (hasFailed || stepsWithLogic(blueprint, question).length === 0) continue;
+    const faults = logicFindings(blueprint, name, question);
+    checks.set(id, faults.length === 0 ? drawn : { ...drawn, faults });
+  }
+  return [...checks.values()];
 }
 
 function checkDrawnAnswers(blueprint: Blueprint): Check[] {

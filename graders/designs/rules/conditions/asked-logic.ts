@@ -1,0 +1,104 @@
+import type { Blueprint } from "../../calculate/blueprint.ts";
+import type { Hop } from "../../design/design.ts";
+import { accepts } from "../../task/attributes.ts";
+import type { Condition } from "../../task/condition.ts";
+import { generalAttribute } from "../../task/further-attributes.ts";
+import { logicChoices, type LogicQuestion, OTHER_LOGIC } from "../../task/logic-question.ts";
+import { LETTERS } from "../../task/option-letters.ts";
+import { listText } from "../../text/phrases.ts";
+import { placeOf } from "../ask.ts";
+import { type Finding, gate } from "../check.ts";
+import { anyOf, hasAttributes, holds } from "./conditions.ts";
+import { stepsRaising } from "./task-questions.rule.ts";
+
+type Option = LogicQuestion["options"][number];
+
+/** The usual steps at which a design raises a question about its logic. */
+export function stepsWithLogic(blueprint: Blueprint, question: LogicQuestion): Hop[] {
+  return stepsRaising(blueprint, question).filter(({ branch }) => branch !== "rare");
+}
+
+/** Asks about the logic unless the worksheet states it, and judges the answer. */
+export function logicFindings(
+  blueprint: Blueprint,
+  id: string,
+  question: LogicQuestion,
+): Finding[] {
+  const steps = stepsWithLogic(blueprint, question);
+  const [first] = steps;
+  if (first === undefined) return [];
+  const ticked = tickedOption(blueprint, id, question);
+  const answers: [Hop, Option][] = [];
+  for (const step of steps) {
+    const option = optionAt(step, id, question) ?? ticked;
+    if (option !== undefined) answers.push([step, option]);
+  }
+  if (answers.length > 0)
+    return answers
+      .flatMap(([step, option]) => answerFault(blueprint, id, step, option))
+      .slice(0, 1);
+  if (question.unless.some(({ allOf }) => allOf.every((it) => isStated(blueprint, it)))) return [];
+  const other = steps.find(({ attributes }) => attributes[id] === OTHER_LOGIC.id);
+  if (other !== undefined) return [{ rule: "own-answer", isGate: false, line: other.line }];
+  return [askLogic(first, id, question)];
+}
+
+/** Whether a condition holds by what is written. A step that leaves an attribute open does not have it. */
+function isStated(blueprint: Blueprint, condition: Condition): boolean {
+  const truth = holds(blueprint, condition);
+  return "isAbsent" in condition && condition.isAbsent ? truth !== false : truth === true;
+}
+
+/** A stored answer wins over the step's other attributes, unless those state a mistake. */
+function optionAt(step: Hop, id: string, { options }: LogicQuestion): Option | undefined {
+  const said = options.find(({ saidBy }) => saidBy !== undefined && hasAttributes(step, saidBy));
+  const stored = options.find((it) => it.id === step.attributes[id]);
+  const isContradicted = said?.consequence !== undefined && stored?.saidBy !== undefined;
+  return isContradicted ? said : (stored ?? said);
+}
+
+/** The option that an upgraded worksheet has ticked, for the earlier question of the same name. */
+function tickedOption(
+  { task, design }: Blueprint,
+  id: string,
+  { options }: LogicQuestion,
+): Option | undefined {
+  const [letter, ...others] = design.answers.get(id)?.letters ?? [];
+  if (letter === undefined || others.length > 0) return undefined;
+  const ticked = task.retiredQuestions?.[id]?.options[LETTERS.indexOf(letter)];
+  return options.find(({ text }) => text === ticked?.text);
+}
+
+function answerFault(blueprint: Blueprint, id: string, step: Hop, option: Option): Finding[] {
+  const { text: choice, consequence, needs } = option;
+  const answer = settingOf(id, option).join("=");
+  if (consequence !== undefined) {
+    const params = { answer, choice, consequence, isAtStep: true };
+    return [gate({ rule: "wrong-answer", params }, step)];
+  }
+  const truths = needs.map((need) => anyOf(need.anyOf.map((it) => holds(blueprint, it))));
+  const lacks = listText(needs.filter((_, at) => truths[at] === false).map((it) => it.lacks));
+  if (truths.includes(false))
+    return [gate({ rule: "answer-lacks-support", params: { answer, choice, lacks } }, step)];
+  return truths.filter((it) => typeof it === "object");
+}
+
+function askLogic(step: Hop, id: string, question: LogicQuestion): Finding {
+  const params = { at: placeOf(step), question: question.ask };
+  const asks = {
+    attribute: id,
+    part: step.part,
+    choices: logicChoices(question),
+    settings: Object.fromEntries(question.options.map((it) => [it.id, settingOf(id, it)])),
+  };
+  return { ...gate({ rule: "ask-task-question", params }, step), isQuestion: true, asks };
+}
+
+/** What a pick writes into the step: the one attribute that says it, or else the option's ID. */
+function settingOf(id: string, option: Option): [name: string, value: string] {
+  const [said, ...others] = Object.entries(option.saidBy ?? {});
+  const [name = "", [value = ""] = []] = said ?? [];
+  const attribute = generalAttribute(name)?.[1];
+  const canSay = others.length === 0 && attribute !== undefined && accepts(attribute, value);
+  return canSay ? [name, value] : [id, option.id];
+}
