@@ -252,6 +252,9 @@ export { findReplay } from "./replay/find-replay.ts";
 export type { Replay, ReplayStep, StoredValue } from "./replay/replay.ts";
 export { challengeItemId, isChallengeItem } from "./task/challenge-item.ts";
 export { challengeLine } from "./review/points/challenge-rulings.ts";
+export { assumedLogic } from "./review/basis/assumed-logic.ts";
+export { searchTrials, type Trials } from "./review/basis/search-trials.ts";
+export { withBases } from "./review/basis/with-bases.ts";
 export { type BlockedRun, blockedRunsOf } from "./review/advice/blocked-runs.ts";
 export type { FindingReplay } from "./review/advice/replays.ts";
 

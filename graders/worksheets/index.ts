@@ -9,6 +9,7 @@ export { gradeWorksheet } from "./grade-worksheet.ts";
 export { openWalkThrough } from "./open-walk-through.ts";
 export { failedIncidentsOf, playWorksheet } from "./play-worksheet.ts";
 export { renderMarkdown, renderReadable } from "./render-markdown.ts";
+export { withBasesOfPasses } from "./bases-of-passes.ts";
 export { blockedRunsOfWorksheet, replayWorksheet } from "./replay-worksheet.ts";
 export { reviewWorksheet } from "./review-worksheet.ts";
 export { sheetSubject } from "./sheet-subject.ts";

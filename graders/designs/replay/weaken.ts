@@ -1,18 +1,43 @@
 import { type Design, type Hop, type Path, stepsBefore } from "../design/design.ts";
+import { isRecordOfKeys } from "../design/retry-keys.ts";
 import type { Attributes } from "../task/attributes.ts";
 
 /** Removes one kind of protection from a step. Undefined if the step has no such protection. */
 type Weakening = (hop: Hop, path: Path) => Hop | undefined;
 
-const WEAKENINGS: readonly Weakening[] = [
-  (hop) => setIf(hop.verb === "write" || "guard" in hop.attributes, hop, { guard: "none" }),
-  (hop) => setIf((hop.attributes.key ?? "query") !== "query", hop, { key: "none" }),
-  (hop) => setIf("id" in hop.attributes, hop, { id: "clock", mode: "overwrite", guard: "none" }),
-  (hop) => setIf(hop.verb === "deliver", hop, { ack: "before" }),
-  (hop) => setIf(hop.attributes.commit === "together", hop, { commit: "separate" }),
-  (hop) => setIf(hop.attributes.state === "pending", hop, { state: "done" }),
-  withoutRelay,
-];
+/** The protections against races, retries and crashes, which a replay can show. */
+const REPLAYED = {
+  guard: (hop) => setIf(hop.verb === "write" || "guard" in hop.attributes, hop, { guard: "none" }),
+  key: (hop, path) => setIf(reliesOnKey(hop, path), hop, { key: "none" }),
+  id: (hop) =>
+    setIf("id" in hop.attributes, hop, { id: "clock", mode: "overwrite", guard: "none" }),
+  ack: (hop) => setIf(hop.verb === "deliver", hop, { ack: "before" }),
+  commit: (hop) => setIf(hop.attributes.commit === "together", hop, { commit: "separate" }),
+  state: (hop) => setIf(hop.attributes.state === "pending", hop, { state: "done" }),
+  relay: withoutRelay,
+} satisfies Record<string, Weakening>;
+
+/** A timer or a delay this long misses any deadline. */
+const YEAR_SECONDS = 365 * 24 * 3_600;
+
+const WEAKENINGS = {
+  route: (hop) => setIf("route" in hop.attributes, hop, { route: "any" }),
+  ttl: (hop) => setIf("ttl" in hop.attributes, hop, { ttl: "forever" }),
+  timer: (hop) =>
+    hop.everySeconds === undefined ? undefined : { ...hop, everySeconds: YEAR_SECONDS },
+  ...REPLAYED,
+  delay: (hop) => setIf(hop.verb === "deliver", hop, { after: `${YEAR_SECONDS}s` }),
+} satisfies Record<string, Weakening>;
+
+/** What a step can lose. `step` is the whole step. */
+export type Protection = keyof typeof WEAKENINGS | "step";
+
+/** A copy of a design in which one step lacks one protection. */
+export interface WeakStep {
+  readonly design: Design;
+  readonly hop: Hop;
+  readonly lacks: Protection;
+}
 
 /**
  * Copies of a design that each lack one kind of protection: in one step, and then in a whole request, whose steps may
@@ -22,12 +47,32 @@ export function* weakenedDesigns(design: Design): Generator<Design> {
   const paths = design.paths.map((path) => weakened(path, path.hops, withoutRepair));
   yield { ...design, paths };
   for (const [at, path] of design.paths.entries())
-    for (const weaken of WEAKENINGS) {
+    for (const weaken of Object.values<Weakening>(REPLAYED)) {
       const hops = path.hops.filter((hop) => weaken(hop, path) !== undefined);
       const selections = hops.map((hop) => [hop]);
       if (hops.length > 1) selections.push(hops);
       for (const selected of selections)
         yield { ...design, paths: paths.with(at, weakened(path, selected, weaken)) };
+    }
+}
+
+/** Copies of a design in which one step of these paths is weaker or missing. The most specific protections come first. */
+export function* weakenedSteps(design: Design, paths: readonly Path[]): Generator<WeakStep> {
+  const replacing = (path: Path, weak: Path): Design => ({
+    ...design,
+    paths: design.paths.map((it) => (it === path ? weak : it)),
+  });
+  for (const lacks of Object.keys(WEAKENINGS) as (keyof typeof WEAKENINGS)[]) {
+    const weaken: Weakening = WEAKENINGS[lacks];
+    for (const path of paths)
+      for (const hop of path.hops.filter((it) => weaken(it, path) !== undefined))
+        yield { design: replacing(path, weakened(path, [hop], weaken)), hop, lacks };
+  }
+  for (const path of paths)
+    for (const hop of path.hops) {
+      if (path.hops.some(({ parent }) => parent === hop)) continue;
+      const hops = path.hops.filter((it) => it !== hop);
+      yield { design: replacing(path, { ...path, hops }), hop, lacks: "step" };
     }
 }
 
@@ -42,6 +87,13 @@ function weakened(path: Path, selected: readonly Hop[], weaken: Weakening): Path
 
 function setIf(applies: boolean, hop: Hop, attributes: Attributes): Hop | undefined {
   return applies ? { ...hop, attributes: { ...hop.attributes, ...attributes } } : undefined;
+}
+
+/** Whether a step has an idempotency key, or writes behind a table of such keys. */
+function reliesOnKey(hop: Hop, { hops }: Path): boolean {
+  const { key } = hop.attributes;
+  if (key !== undefined) return key !== "query";
+  return hop.verb === "write" && stepsBefore(hop, hops).some(isRecordOfKeys);
 }
 
 function withoutRepair(hop: Hop): Hop | undefined {

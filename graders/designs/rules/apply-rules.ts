@@ -19,9 +19,14 @@ export function checkSteps(blueprint: Blueprint): Check[] {
 }
 
 /** Runs the per-request rules, such as freshness and deadlines. `isWhole` means that all requests are drawn and work. */
-export function checkGuarantees(blueprint: Blueprint, route: Route, isWhole: boolean): Finding[] {
+export function checkGuarantees(
+  blueprint: Blueprint,
+  route: Route,
+  isWhole: boolean,
+  topics?: readonly Topic[],
+): Finding[] {
   const findings: Finding[] = [];
-  for (const { topic, needsAllRequests, find } of rulesOf("request", blueprint.edition)) {
+  for (const { topic, needsAllRequests, find } of rulesOf("request", blueprint.edition, topics)) {
     const mayOnlyAsk = needsAllRequests === true && !isWhole;
     for (const finding of find(blueprint, route))
       if (!mayOnlyAsk || (finding.asks !== undefined && finding.ifNone === undefined))
@@ -31,9 +36,13 @@ export function checkGuarantees(blueprint: Blueprint, route: Route, isWhole: boo
 }
 
 /** The rules on all steps together, such as races and crashes. Until the design is whole, a check that passes is left out, since it may yet fail. */
-export function checkRules(blueprint: Blueprint, isWhole: boolean): Check[] {
+export function checkRules(
+  blueprint: Blueprint,
+  isWhole: boolean,
+  topics?: readonly Topic[],
+): Check[] {
   const checks: Check[] = [];
-  for (const { topic, needsAllRequests, check } of rulesOf("design", blueprint.edition))
+  for (const { topic, needsAllRequests, check } of rulesOf("design", blueprint.edition, topics))
     if (isWhole || needsAllRequests !== true)
       checks.push(...inEdition(blueprint.edition, about(topic, check(blueprint))));
   return isWhole ? checks : checks.filter(({ faults }) => faults.length > 0);
@@ -111,11 +120,14 @@ function inEdition(edition: Edition, checks: readonly Check[]): Check[] {
   }));
 }
 
+/** The rules of a stage. With `topics`, only those about them. */
 function rulesOf<Name extends RuleStage["stage"]>(
   stage: Name,
   edition: Edition,
+  topics?: readonly Topic[],
 ): (Rule & { stage: Name })[] {
   return rulesInForce(edition).filter(
-    (rule): rule is Rule & { stage: Name } => rule.stage === stage,
+    (rule): rule is Rule & { stage: Name } =>
+      rule.stage === stage && (topics?.includes(rule.topic) ?? true),
   );
 }

@@ -22,6 +22,7 @@ export const Challenge = z.strictObject({
   techniques: z.array(Text).min(1),
   tradeOff: Text,
   followUp: z.strictObject({ ask: Text, answer: Text }),
+  untestable: Text.optional(),
   stage: Text.optional(),
   lesson: z.enum(Object.keys(LESSONS) as Lesson[]).optional(),
 });

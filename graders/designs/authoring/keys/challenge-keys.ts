@@ -13,6 +13,7 @@ export const CHALLENGE_PARTS: readonly DescribedPart[] = [
     explanation: "Two or three sentences for somebody who is stuck: why it breaks, and the idea.",
     techniques: "The names of the usual solutions: `conditional write`.",
     tradeOff: "What the usual solution costs.",
+    untestable: "Why no rule can test it. A pass then reads “For you to explain”.",
     followUp: "What an interviewer would ask next.",
     stage: "The ID of the walk-through's stage that teaches it.",
     lesson: "The section of a lesson that teaches it. By default, the lesson of its skill.",

@@ -4,6 +4,7 @@ import { weakenedDesigns } from "../../replay/weaken.ts";
 import { checkGuarantees, checkRules } from "../../rules/apply-rules.ts";
 import type { Check } from "../../rules/check.ts";
 import type { Worksheet } from "../../sheet/document/parse-worksheet.ts";
+import type { Topic } from "../../task/topics.ts";
 import { diagnosticOf } from "../../text/diagnostic.ts";
 import { assignFinding } from "../challenges/assign-finding.ts";
 import { calculateSheet } from "../verdict/calculate-sheet.ts";
@@ -15,6 +16,8 @@ import { type FindingReplay, withOwnNames } from "./replays.ts";
 
 /** A blocked run. Its `finding` is what the design would get without the protection. */
 export type BlockedRun = BlockedReplay & FindingReplay;
+
+const REPLAYED_TOPICS: readonly Topic[] = ["race", "retry", "crash", "ids"];
 
 /** The races, retries and crashes that a design survives, by line. Runs the rules dozens of times, so no grade calls it. */
 export function blockedRunsOf(
@@ -29,7 +32,7 @@ export function blockedRunsOf(
   const runs = new Map<string, BlockedRun>();
   for (const design of weakenedDesigns(blueprint.design)) {
     const weak = new subject.format.Blueprint(subject, design, blueprint.sketched);
-    for (const { id: check, faults } of checksOf(weak, verdict.isComputed))
+    for (const { id: check, faults } of checksOf(weak, verdict.isComputed, REPLAYED_TOPICS))
       for (const found of faults) {
         const fault = settled(found);
         const finding = { ...diagnosticOf(fault), line: fault.line };
@@ -48,11 +51,16 @@ export function blockedRunsOf(
   return withOwnParams(blueprint, byLine);
 }
 
-function checksOf(blueprint: Blueprint, isWhole: boolean): Pick<Check, "id" | "faults">[] {
+/** The checks of the rules that need no calculation. */
+export function checksOf(
+  blueprint: Blueprint,
+  isWhole: boolean,
+  topics?: readonly Topic[],
+): Pick<Check, "id" | "faults">[] {
   const requests = blueprint.routes.filter(({ task }) => task !== undefined);
   const ofRequests = requests.map((route) => ({
     id: `request.${route.request}`,
-    faults: checkGuarantees(blueprint, route, isWhole),
+    faults: checkGuarantees(blueprint, route, isWhole, topics),
   }));
-  return [...ofRequests, ...checkRules(blueprint, isWhole)];
+  return [...ofRequests, ...checkRules(blueprint, isWhole, topics)];
 }

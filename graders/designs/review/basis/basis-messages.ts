@@ -1,0 +1,89 @@
+import { percent } from "../../quantity/figures.ts";
+import type { Protection } from "../../replay/weaken.ts";
+import type { Message, Messages } from "../../text/message.ts";
+import { asSentence } from "../../text/phrases.ts";
+
+/** What happens in a replayed run: to some data in a race, and otherwise to a box. */
+export type TriedRun =
+  | { readonly event: "race" | "sameId"; readonly data: string }
+  | { readonly event: "retry" | "redelivery" | "rerun" | "crash"; readonly box: string };
+
+/** A calculated scenario. `title` is the label of its check, or the problem's own words for it. */
+export type TriedScenario =
+  | { readonly box: string; readonly share: number }
+  | { readonly isLatency: true }
+  | { readonly title: string };
+
+interface InspectedStep {
+  readonly protection: Protection;
+  readonly from: string;
+  readonly to: string;
+  /** The headline of what the design would get without the protection. */
+  readonly otherwise: string;
+}
+
+const PROTECTIONS: Readonly<Record<Protection, string>> = {
+  route: "the routing of",
+  ttl: "the TTL at",
+  timer: "the timer of",
+  guard: "the guard on",
+  key: "the idempotency key of",
+  id: "the ID of",
+  ack: "the acknowledgment of",
+  commit: "the transaction around",
+  state: "the pending status of",
+  relay: "the outbox behind",
+  delay: "the delay of",
+  step: "the step",
+};
+
+/** What kata has tried on a challenge that passes, and why it has not tested another. */
+export const BASES = {
+  "tried-replays": (p: { runs: readonly TriedRun[] }): Message => ({
+    what: `Replayed: ${clauses(p.runs.map(runText))}.`,
+  }),
+  "tried-calculations": (p: { scenarios: readonly TriedScenario[] }): Message => ({
+    what: `Calculated: ${clauses(p.scenarios.map(scenarioText))}.`,
+  }),
+  "tried-inspection": (p: InspectedStep): Message => ({
+    what: `Inspected: ${PROTECTIONS[p.protection]} ${p.from} → ${p.to}.`,
+    why: `If that were wrong: ${p.otherwise}.`,
+  }),
+  "untestable-challenge": (p: { reason?: string | undefined }): Message => ({
+    what: "kata cannot test this in any design.",
+    why: asSentence(p.reason ?? "it only sees that the parts are drawn"),
+  }),
+  "untested-guarantee": (p: { promise: string }): Message => ({
+    what: `kata has not tested whether ${p.promise}.`,
+  }),
+  "nothing-to-test": (): Message => ({
+    what: "Nothing broke, but kata found no step of yours to test for this.",
+  }),
+} satisfies Messages;
+
+function clauses(texts: readonly string[]): string {
+  return [...new Set(texts)].join("; ");
+}
+
+function runText(run: TriedRun): string {
+  switch (run.event) {
+    case "race":
+      return `two requests write one row of \`${run.data}\``;
+    case "sameId":
+      return `two requests pick an ID for \`${run.data}\` at once`;
+    case "retry":
+      return `${run.box} sends a request twice`;
+    case "redelivery":
+      return `${run.box} delivers a message twice`;
+    case "rerun":
+      return `${run.box} picks up the same work twice`;
+    case "crash":
+      return `${run.box} crashes between two steps`;
+  }
+}
+
+function scenarioText(scenario: TriedScenario): string {
+  if ("title" in scenario) return `“${scenario.title.replace(/\.$/, "")}”`;
+  if ("isLatency" in scenario) return "the latency against its limit";
+  return `at the peak, the busiest box is ${scenario.box}, at ${percent(scenario.share)}`;
+}

@@ -1,0 +1,87 @@
+import type { Route } from "../../calculate/blueprint.ts";
+import type { Calculation } from "../../calculate/calculation.ts";
+import { stepOf } from "../../design/design.ts";
+import type { Check } from "../../rules/check.ts";
+import { CHECK_GUIDES, familyOf, topicOfCheck } from "../../rules/look-up.ts";
+import type { Challenge, Coverage } from "../../task/challenge.ts";
+import { assignFinding } from "../challenges/assign-finding.ts";
+import { coversCheck } from "../challenges/challenge-checks.ts";
+import type { DesignVerdict } from "../verdict/design-verdict.ts";
+import type { TriedScenario } from "./basis-messages.ts";
+
+/** The checks that calculate a failure of the whole design. A challenge gets them by their name, or by their topic. */
+const FAILURES = new Set(["machine", "zone", "region", "coldCache", "slowProvider"]);
+
+/** The calculated scenarios that a challenge covers, and in which the design had something that could fail. */
+export function calculatedScenarios(
+  challenge: Challenge,
+  calculation: Calculation,
+  verdict: DesignVerdict,
+): TriedScenario[] {
+  const { blueprint } = calculation;
+  const scenarios: TriedScenario[] = [];
+  for (const check of verdict.checks) {
+    const { id, label, untested, faults } = check;
+    if (untested !== undefined || faults.length > 0) continue;
+    if (familyOf(id) === "incident" || FAILURES.has(id)) {
+      if (ownsFailure(challenge, calculation, check)) scenarios.push({ title: label });
+      continue;
+    }
+    for (const coverage of challenge.covers) {
+      if (!coverage.findings.some((name) => name === id || name === topicOfCheck(id))) continue;
+      const requests = coverage.in ?? challenge.requests;
+      const routes = requests.flatMap((it) => blueprint.route(it) ?? []);
+      if (id === "peak") scenarios.push(...busiestBox(routes, coverage, verdict));
+      if (id === "hotKey") scenarios.push(...hotKeys(calculation, coverage));
+      if (id === "latency" && routes.some(({ task }) => task?.maxLatency !== undefined))
+        scenarios.push({ isLatency: true });
+    }
+  }
+  const [busiest] = scenarios.filter((it) => "box" in it).toSorted((a, b) => b.share - a.share);
+  return scenarios.filter((it) => !("box" in it) || it === busiest);
+}
+
+/** Whether a calculation tests a challenge's main concern: what it covers first, or in the whole design. */
+export function isAboutLoad(
+  challenge: Challenge,
+  calculation: Calculation,
+  verdict: DesignVerdict,
+): boolean {
+  const covers = challenge.covers.filter((it, at) => at === 0 || (it.in ?? it.data) === undefined);
+  return calculatedScenarios({ ...challenge, covers }, calculation, verdict).length > 0;
+}
+
+/** Whether the check had something to strike, and its failure would have broken this challenge. */
+function ownsFailure(
+  challenge: Challenge,
+  calculation: Calculation,
+  { id, label }: Check,
+): boolean {
+  const { blueprint } = calculation;
+  if (!coversCheck(challenge, id)) return false;
+  if (CHECK_GUIDES.get(id)?.evidence?.isPutToTest?.(blueprint, blueprint.routes) === false)
+    return false;
+  const failure = { rule: "incident-not-checked", params: { title: label } } as const;
+  const owner = assignFinding(calculation, id, { ...failure, topic: topicOfCheck(id) ?? "load" });
+  return owner?.challenge.id === challenge.id;
+}
+
+function busiestBox(
+  routes: readonly Route[],
+  { data }: Coverage,
+  { boxes }: DesignVerdict,
+): TriedScenario[] {
+  const hops = routes.flatMap((it) => it.hops).filter(({ name }) => data?.includes(name) ?? true);
+  const reached = boxes.filter(({ name }) => hops.some(({ to }) => to.name === name));
+  return reached.flatMap(({ name, use }) => (use === undefined ? [] : { box: name, share: use }));
+}
+
+function hotKeys({ blueprint }: Calculation, coverage: Coverage): TriedScenario[] {
+  const scenarios: TriedScenario[] = [];
+  for (const { request, step, story } of blueprint.task.hotKeys) {
+    const hop = blueprint.route(request)?.hops.find((it) => stepOf(it) === step);
+    if (hop === undefined || coverage.in?.includes(request) === false) continue;
+    if (coverage.data?.includes(hop.name) ?? true) scenarios.push({ title: story });
+  }
+  return scenarios;
+}

@@ -1,0 +1,85 @@
+import type { Blueprint } from "../../calculate/blueprint.ts";
+import type { Calculation } from "../../calculate/calculation.ts";
+import { weakenedSteps } from "../../replay/weaken.ts";
+import { checkSteps } from "../../rules/apply-rules.ts";
+import type { Finding } from "../../rules/check.ts";
+import { topicOfCheck, topicOfFinding } from "../../rules/look-up.ts";
+import type { Challenge } from "../../task/challenge.ts";
+import type { Topic } from "../../task/topics.ts";
+import { type Diagnostic, diagnosticKey } from "../../text/diagnostic.ts";
+import { checksOf } from "../advice/blocked-runs.ts";
+import { headlineOf } from "../agenda/headline-of.ts";
+import { withChallenges } from "../challenges/challenge-checks.ts";
+import type { Subject } from "../verdict/subject.ts";
+import { settled } from "../verdict/with-steps-settled.ts";
+
+/** The topics of the general rules that look at steps, and need no calculation. */
+const STEP_TOPICS: readonly Topic[] = [
+  "race",
+  "retry",
+  "crash",
+  "ids",
+  "freshness",
+  "delivery",
+  "dataFlow",
+];
+
+type Breach = Finding & { readonly check: string; readonly label: string };
+
+/**
+ * For each of these challenges, a step that a general rule needs: in a copy of the design where the
+ * step is weaker or missing, that rule breaks the challenge.
+ */
+export function inspectSteps(
+  subject: Subject,
+  calculation: Calculation,
+  challenges: readonly Challenge[],
+): Map<string, Diagnostic> {
+  const { blueprint } = calculation;
+  const { design, sketched } = blueprint;
+  const inspections = new Map<string, Diagnostic>();
+  const topics = STEP_TOPICS.filter((topic) => challenges.some((it) => touches(it, topic)));
+  if (topics.length === 0) return inspections;
+  const known = new Set(breachesIn(calculation, blueprint, topics).map(diagnosticKey));
+  const paths = design.paths.filter(
+    ({ request }) =>
+      request === undefined || challenges.some((it) => it.requests.includes(request)),
+  );
+  for (const { design: weakDesign, hop, lacks } of weakenedSteps(design, paths)) {
+    const weak = new subject.format.Blueprint(subject, weakDesign, sketched);
+    // The other rules need requests that work.
+    if (lacks === "step" && checkSteps(weak).some(({ faults }) => faults.length > 0)) continue;
+    for (const breach of breachesIn(calculation, weak, topics)) {
+      const id = challenges.find((it) => it.id === breach.challenge)?.id;
+      if (id === undefined || inspections.has(id) || known.has(diagnosticKey(breach))) continue;
+      const [from, to] = [hop.from.name, hop.to.name];
+      const [otherwise] = headlineOf(subject.task, weak, breach, { box: breach.box ?? to });
+      const params = { protection: lacks, from, to, otherwise };
+      inspections.set(id, { rule: "tried-inspection", params });
+    }
+    if (inspections.size === challenges.length) break;
+  }
+  return inspections;
+}
+
+function touches({ covers }: Challenge, topic: Topic): boolean {
+  const names = covers.flatMap(({ findings }) => findings);
+  return names.some((it) => [it, topicOfCheck(it), topicOfFinding(it)].includes(topic));
+}
+
+/** The findings of general rules, each with the challenge that it breaks. A question counts as its worst answer. */
+function breachesIn(
+  calculation: Calculation,
+  blueprint: Blueprint,
+  topics: readonly Topic[],
+): Breach[] {
+  const breaches: Breach[] = [];
+  for (const { id, faults } of checksOf(blueprint, true, topics)) {
+    const worst = faults.map((it): Finding => ({ ...settled(it), topic: it.topic ?? "task" }));
+    const failures = worst.filter(({ isQuestion }) => isQuestion !== true);
+    const check = { id, label: id, weight: 0, faults: failures };
+    for (const finding of withChallenges(calculation, check, new Map()).faults)
+      breaches.push({ ...finding, check: id, label: id });
+  }
+  return breaches;
+}

@@ -1,0 +1,48 @@
+import type { Worksheet } from "../../sheet/document/parse-worksheet.ts";
+import { challengesOf } from "../../task/default-challenges.ts";
+import type { Diagnostic } from "../../text/diagnostic.ts";
+import { type BlockedRun, blockedRunsOf } from "../advice/blocked-runs.ts";
+import { calculateSheet } from "../verdict/calculate-sheet.ts";
+import type { DesignVerdict } from "../verdict/design-verdict.ts";
+import { withOwnParams } from "../verdict/in-own-words.ts";
+import type { Subject } from "../verdict/subject.ts";
+import { isAboutLoad } from "./calculated-scenarios.ts";
+import { inspectSteps } from "./inspect-steps.ts";
+import { leftToExplain } from "./left-to-explain.ts";
+import { nameRun } from "./name-run.ts";
+
+/** By the ID of a passed challenge, the runs that its design blocks, or else a step that a rule needs. */
+export type Trials = ReadonlyMap<string, Diagnostic>;
+
+/** Weakens a design in many ways, to find what its passes rest on. Costs several grades, so only a report calls it. */
+export function searchTrials(
+  subject: Subject,
+  sheet: Worksheet,
+  verdict: DesignVerdict,
+  blockedRuns?: readonly BlockedRun[],
+): Trials {
+  const calculation = calculateSheet(subject, sheet);
+  const { blueprint } = calculation;
+  const passed = challengesOf(blueprint.task).filter(({ id }) =>
+    verdict.challenges.some((it) => it.id === id && it.state === "passed"),
+  );
+  const trials = new Map<string, Diagnostic>();
+  if (passed.length === 0) return trials;
+  const blocked = blockedRuns ?? blockedRunsOf(subject, sheet, verdict);
+  for (const { id } of passed) {
+    const runs = blocked.filter((it) => it.challenge === id).flatMap((it) => nameRun(it) ?? []);
+    if (runs.length > 0)
+      trials.set(
+        id,
+        withOwnParams<Diagnostic>(blueprint, { rule: "tried-replays", params: { runs } }),
+      );
+  }
+  const untried = passed.filter(
+    (it) =>
+      verdict.isComputed &&
+      !trials.has(it.id) &&
+      leftToExplain(it, blueprint, verdict) === undefined &&
+      !isAboutLoad(it, calculation, verdict),
+  );
+  return new Map([...trials, ...inspectSteps(subject, calculation, untried)]);
+}

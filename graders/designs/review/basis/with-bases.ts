@@ -1,0 +1,46 @@
+import type { Calculation } from "../../calculate/calculation.ts";
+import type { Challenge } from "../../task/challenge.ts";
+import { challengesOf } from "../../task/default-challenges.ts";
+import type { Diagnostic } from "../../text/diagnostic.ts";
+import type { ChallengeVerdict } from "../challenges/challenge-verdict.ts";
+import type { DesignVerdict } from "../verdict/design-verdict.ts";
+import { assumedLogic } from "./assumed-logic.ts";
+import { calculatedScenarios } from "./calculated-scenarios.ts";
+import { followUpOf, leftToExplain } from "./left-to-explain.ts";
+import type { Trials } from "./search-trials.ts";
+
+/** A verdict in which each passed challenge says what it rests on. No state and no point changes. */
+export function withBases(
+  calculation: Calculation,
+  verdict: DesignVerdict,
+  trials: Trials,
+): DesignVerdict {
+  const definitions = challengesOf(calculation.blueprint.task);
+  const challenges = verdict.challenges.map((result) => {
+    const challenge = definitions.find(({ id }) => id === result.id);
+    if (challenge === undefined || result.state !== "passed") return result;
+    return withBasis(result, challenge, calculation, verdict, trials.get(result.id));
+  });
+  return { ...verdict, challenges };
+}
+
+/** What is untested outweighs what was tried, so that a part of a challenge cannot earn its green check. */
+function withBasis(
+  result: ChallengeVerdict,
+  challenge: Challenge,
+  calculation: Calculation,
+  verdict: DesignVerdict,
+  trial: Diagnostic | undefined,
+): ChallengeVerdict {
+  const scenarios = calculatedScenarios(challenge, calculation, verdict);
+  const tried = trial === undefined ? [] : [trial];
+  if (scenarios.length > 0) tried.push({ rule: "tried-calculations", params: { scenarios } });
+  if (assumedLogic(result).length > 0) return { ...result, basis: "assumed", tried };
+  const toExplain = leftToExplain(challenge, calculation.blueprint, verdict);
+  if (toExplain !== undefined) return { ...result, basis: "drawn", tried, toExplain };
+  if (trial?.rule === "tried-replays") return { ...result, basis: "replayed", tried };
+  if (trial !== undefined) return { ...result, basis: "inspected", tried };
+  if (scenarios.length > 0) return { ...result, basis: "calculated", tried };
+  const untested = followUpOf(challenge, { rule: "nothing-to-test" });
+  return { ...result, basis: "drawn", tried, toExplain: untested };
+}
