@@ -106,8 +106,10 @@ export function ask(
   values?: string,
   question: Diagnostic = { rule: "ask-attribute", params: { at: placeOf(hop), attribute } },
 ): Finding {
+  // An increment cannot set the same value again.
+  const ruledOut = attribute === "key" && hop.attributes.mode === "add" ? "same" : undefined;
   const offered = Object.entries(ATTRIBUTES[attribute].choices).filter(
-    ([value]) => values?.split(" ").includes(value) ?? true,
+    ([value]) => value !== ruledOut && (values?.split(" ").includes(value) ?? true),
   );
   return askFor(hop, attribute, question, Object.fromEntries(offered));
 }

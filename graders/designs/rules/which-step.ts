@@ -23,17 +23,27 @@ export function whichStep(
   const answered = blueprint.hops.find(({ attributes }) => Object.hasOwn(attributes, attribute));
   const answer = answered?.attributes[attribute];
   if (answer === "none") return [];
-  const picks = picksLike(blueprint, attribute);
-  const picked = candidates.filter(
-    (hop) =>
-      picks.includes(describe(blueprint, hop).value) ||
-      picks.includes(describeInTurn(blueprint, hop).value),
-  );
+  const picked = pickedSteps(blueprint, candidates, attribute);
   if (picked.length > 0) return picked;
   const choices = stepChoices(blueprint, candidates);
   if (offersUnseen) choices[UNSEEN] = unseen;
   const finding = askFor(answered ?? at, attribute, question, { ...choices, ...STEP_PICK.choices });
   return { ...finding, ifNone };
+}
+
+/** The candidate steps that the author's answers to a search name. */
+export function pickedSteps(
+  blueprint: Blueprint,
+  candidates: readonly Hop[],
+  attribute: string,
+): Hop[] {
+  const picks = picksLike(blueprint, attribute);
+  if (picks.length === 0) return [];
+  return candidates.filter(
+    (hop) =>
+      picks.includes(describe(blueprint, hop).value) ||
+      picks.includes(describeInTurn(blueprint, hop).value),
+  );
 }
 
 /** These steps as the answers to a question. */

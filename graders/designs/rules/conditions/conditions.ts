@@ -9,6 +9,7 @@ import { secondsOf } from "../../task/attributes.ts";
 import type { Condition, StepCondition } from "../../task/condition.ts";
 import { isHeldTo } from "../../task/held-options.ts";
 import { isInForce } from "../../task/editions/editions.ts";
+import { comparesAnswers } from "../../task/editions/vouching.ts";
 import { RUNS } from "../../task/further-attributes.ts";
 import { ask, askAttribute } from "../ask.ts";
 import { type Finding, gate } from "../check.ts";
@@ -135,7 +136,10 @@ export function fits(
 }
 
 /** An attribute of a step. A stored answer to a retired question is ignored, in favor of what the step does. */
-function valueAt({ task }: Blueprint, hop: Hop, name: string): string | undefined {
+function valueAt({ task, edition }: Blueprint, hop: Hop, name: string): string | undefined {
+  // A repeated increment does not set the same value, so nothing stops it.
+  const { key, mode } = hop.attributes;
+  if (name === "key" && key === "same" && mode === "add" && comparesAnswers(edition)) return "none";
   const retired = task.retiredQuestions?.[name];
   const options = (retired ?? task.questions[name])?.options ?? [];
   const said = options.find(({ saidBy }) => saidBy && hasAttributes(hop, saidBy));

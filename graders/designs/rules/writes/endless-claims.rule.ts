@@ -5,6 +5,7 @@ import { secondsOf } from "../../task/attributes.ts";
 import type { Claim } from "../../task/design-parts.ts";
 import { isInForce } from "../../task/editions/editions.ts";
 import { TIMED_WORK } from "../../task/editions/task-in-edition.ts";
+import { comparesAnswers } from "../../task/editions/vouching.ts";
 import type { Diagnostic } from "../../text/diagnostic.ts";
 import type { Message } from "../../text/message.ts";
 import { type AtStep, placeOf, questionAt } from "../ask.ts";
@@ -14,8 +15,9 @@ import { hasOwnData } from "../conditions/unrecognized-steps.ts";
 import { defineMessage, type Rule } from "../rule.ts";
 import { isGuarded } from "../steps/guards.ts";
 import { hasShape, isAction } from "../steps/shapes.ts";
-import { isUnseen, whichStep } from "../which-step.ts";
+import { isUnseen, pickedSteps, whichStep } from "../which-step.ts";
 import { isDurableTimer, lostTimer } from "./claim-timers.ts";
+import { takesClaim } from "./repeated-takings.ts";
 import { resetAdvice, unresetClaim, type UnresetValue } from "./unreset-values.ts";
 import { asSentence } from "../../text/phrases.ts";
 
@@ -103,8 +105,18 @@ function endlessClaims(blueprint: Blueprint, route: Route): Finding[] {
 }
 
 function unseenEnds(blueprint: Blueprint): Diagnostic[] {
-  const unseen = (blueprint.task.claims ?? []).filter(({ id }) => isUnseen(blueprint, `${id}Step`));
+  const unseen = (blueprint.task.claims ?? []).filter(
+    (claim) => isUnseen(blueprint, `${claim.id}Step`) || isLeftToJob(blueprint, claim),
+  );
   return unseen.map(({ ends }) => ({ rule: "claim-end-not-checked", params: { ends } }));
+}
+
+/** Whether the author has picked a job's step to end a claim. No step shows that the job runs at the right moment. */
+function isLeftToJob(blueprint: Blueprint, claim: Claim): boolean {
+  if (claim.endsIn === undefined || !comparesAnswers(blueprint.edition)) return false;
+  const jobSteps = blueprint.routes.flatMap(({ task, hops }) => (task === undefined ? hops : []));
+  const picked = pickedSteps(blueprint, jobSteps, `${claim.id}Step`);
+  return picked.length > 0 && unreleasedClaim(blueprint, claim) !== undefined;
 }
 
 function isDrawn(route: Route | undefined): boolean {
@@ -224,7 +236,9 @@ function possibleEnds(blueprint: Blueprint, claim: Claim, taking: Hop, own: Rout
   const candidates = mayExpire(blueprint, claim, taking) ? [taking] : [];
   for (const route of blueprint.routes)
     candidates.push(...route.hops.filter((hop) => mayEnd(hop, route)));
-  return candidates;
+  if (endsIn === undefined || !comparesAnswers(blueprint.edition)) return candidates;
+  const takings = blueprint.routes.flatMap((it) => takingsIn(blueprint, claim, it));
+  return candidates.filter((hop) => !takesClaim(blueprint, hop, takings));
 }
 
 /** Whether the write that takes a claim may also set its expiry, as a TTL or as a time in a column. */

@@ -5,3 +5,8 @@ import { isInForce } from "./editions.ts";
 export function acceptsVouching(edition: Edition): boolean {
   return isInForce({ lastEdition: 3 }, edition);
 }
+
+/** Whether an answer counts only if the step or the table that it names agrees with it. */
+export function comparesAnswers(edition: Edition): boolean {
+  return isInForce({ sinceEdition: 5 }, edition);
+}

@@ -1,0 +1,66 @@
+import { expect, test } from "vitest";
+import { gradeChanged, gradeEdited } from "../../../fixtures/design-sheet.ts";
+import { fails, findingsIn } from "../../../fixtures/findings.ts";
+import type { DesignVerdict } from "../../review/verdict/design-verdict.ts";
+
+const COLUMNS = "chatID pk, messageID pk, senderID, content";
+const NAMED = "write messages with idempotency key client_msg_id [column=messageID]";
+
+function judgeMessage(step: string, columns: string, edition: number): DesignVerdict {
+  const edits: [string, string][] = [
+    ["write dedupKeys [key=caller] + write messages [id=counter, mode=insert]", step],
+    ["chatID pk, seq pk, senderID fk, type, content, clientMessageID", columns],
+    ["dedupKeys(chatID pk, clientMessageID pk, seq)", "blocks(userID pk)"],
+    ["{chatID, clientMessageId, type, content}", "{chatID, client_msg_id, content}"],
+  ];
+  return gradeEdited("whatsapp", { edits }, { edition, skipsIncidents: true }).design!;
+}
+
+test.each([
+  [NAMED, `${COLUMNS}, client_msg_id`, "no-column"],
+  ["write messages [key=same, id=snowflake]", `${COLUMNS}, client_msg_id`, "fresh"],
+  ["write messages [key=row, id=counter]", COLUMNS, "fresh"],
+] as const)("%j into (%s) fails from the fifth edition on", (step, columns, cause) => {
+  expect(findingsIn(judgeMessage(step, columns, 4), "retry")).toEqual([]);
+  expect(findingsIn(judgeMessage(step, columns, 5), "retry")).toMatchObject([
+    fails("written-twice", { cause }),
+  ]);
+});
+
+test.each([
+  [NAMED, COLUMNS],
+  ["write messages with idempotency key client_msg_id []", `${COLUMNS}, client_msg_id unique`],
+  ["write messages [key=same, id=snowflake]", `${COLUMNS}, client_msg_id unique`],
+  ["write messages [key=same, id=uuid]", COLUMNS],
+])("%j into (%s) stops a retry", (step, columns) => {
+  expect(findingsIn(judgeMessage(step, columns, 5), "retry")).toEqual([]);
+});
+
+function judgeViews(step: string, edition: number): DesignVerdict {
+  const view = `Playback->>Balancer: view
+    Balancer->>Views API: view
+    Views API->>View log: send [route=by:videoID, ack=stored]
+    View log-)Counter: deliver [ack=after]
+    Counter->>Tallies: ${step}`;
+  const changes = {
+    boxes: "| Tallies | cache | | | | videoID |\n| Views API | service |",
+    requests: { view },
+  };
+  return gradeChanged("top-k", changes, { edition, skipsIncidents: true }).design!;
+}
+
+test.each([
+  ["increment counts [key=same]", 4, false],
+  ["increment counts [key=same]", 5, true],
+  ["write counts [key=same, mode=overwrite]", 5, false],
+])("%j in a cache, in edition %i, counts twice: %s", (step, edition, countsTwice) => {
+  const findings = findingsIn(judgeViews(step, edition), "request.view");
+  expect(findings.some(({ rule }) => rule === "known-flaw")).toBe(countsTwice);
+});
+
+test("an increment is not offered the answer that it sets the same value", () => {
+  const { questions } = judgeViews("increment counts", 4);
+  const answers = questions.flatMap(({ choices }) => choices.map(({ answer }) => answer));
+  expect(answers).toContain("key=offset");
+  expect(answers).not.toContain("key=same");
+});
