@@ -4,6 +4,7 @@ import {
   adviseOnEdition,
   replayWorksheet,
   reviewWorksheet,
+  withBasesOfPasses,
 } from "../../../graders/worksheets/index.ts";
 import {
   editionNumbered,
@@ -61,7 +62,7 @@ export const COMPUTE = defineTool({
     const review = reviewWorksheet(own.definition, sheet, report);
     const replays = replayWorksheet(own.definition, sheet, report);
     return worksheetText(
-      report,
+      withBasesOfPasses(own.definition, sheet, report),
       own.path,
       { columns: 100, color: false },
       { review, advice, replays },

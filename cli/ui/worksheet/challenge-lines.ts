@@ -1,9 +1,13 @@
 import {
+  assumedLogic,
   basicsOf,
   challengeCount,
   type ChallengeState,
   type ChallengeVerdict,
+  countsByBasis,
+  countsByState,
   isOutdated,
+  isTested,
   PASS_MARK_PERCENT,
   statementOf,
   type WorksheetReport,
@@ -33,22 +37,47 @@ export function challengeSection(report: WorksheetReport): ReportSection {
 }
 
 function challengeLine(challenge: ChallengeVerdict): ReportLine {
-  const { id, title, state, reasons, assumed = [], withHelp, explanation, dispute } = challenge;
-  const { mark, text } = STATES[state];
+  const { id, title, state, reasons, explanation, dispute } = challenge;
   const isDoubt = state === "on-your-word" && reasons[0]?.rule !== "challenge-left-out";
   const more = [
     isDoubt && "Not verified:",
-    ...[...reasons, ...assumed].map(statementOf),
+    ...reasons.map(statementOf),
+    ...groundsOf(challenge),
     explanation && `You explain: “${explanation}”`,
     dispute && `You dispute this: “${dispute}”`,
   ];
   return {
-    mark,
+    ...(state === "passed" ? passOf(challenge) : STATES[state]),
     title,
     subject: id,
-    text: withHelp && state === "passed" ? `${text} with help` : text,
     more: more.filter(Boolean).join(" ") || undefined,
   };
+}
+
+/** Only a pass that kata has tested gets the green check. */
+function passOf(challenge: ChallengeVerdict): Pick<ReportLine, "mark" | "text"> {
+  const { basis, withHelp } = challenge;
+  const passed = withHelp === true ? "passed with help" : "passed";
+  if (basis === "drawn") return { mark: "none", text: "for you to explain" };
+  if (basis === "assumed")
+    return { mark: "part", text: `${passed} if ${assumedLogic(challenge).join(", and if ")}` };
+  return { mark: isTested(challenge) ? "good" : "none", text: passed };
+}
+
+/** What kata has tried and assumed for a pass, and what an interviewer would ask about the rest. */
+function groundsOf(challenge: ChallengeVerdict): string[] {
+  const { basis, tried = [], assumed = [], toExplain } = challenge;
+  // The verdict has already named the logic.
+  const settings = assumed.filter(
+    (it) => basis !== "assumed" || assumedLogic({ assumed: [it] }).length === 0,
+  );
+  const grounds = [...tried, ...settings].map(statementOf);
+  if (toExplain === undefined) return grounds;
+  return [
+    `An interviewer would ask: “${toExplain.ask}”`,
+    statementOf(toExplain.reason),
+    ...grounds,
+  ];
 }
 
 /** The last line of a report: the count of the challenges, and whatever makes it unlike other people's counts. */
@@ -66,7 +95,10 @@ export function countLine(report: WorksheetReport): string | undefined {
     !design.isComputed && design.challenges.some((it) => it.state === "not-checked");
   const caveat = reached || isOpen || isWaiting ? "" : `, but ${obstacleIn(report)}`;
   const suffix = terms.length === 0 ? "" : ` (${terms.join(", ")})`;
-  return challengeCount(design.challenges) + caveat + suffix;
+  const bases = countsByBasis(design.challenges);
+  if (!reached || bases.length === 0) return challengeCount(design.challenges) + caveat + suffix;
+  const counts = [...bases, ...countsByState(design.challenges)].join(", ");
+  return `Challenges: ${counts}${suffix}`;
 }
 
 /** What keeps a sheet from passing, if no challenge is open. */

@@ -142,7 +142,10 @@ function assumptionLines({ design }: WorksheetReport, face: Face): ReportLine[] 
 
 /** The follow-ups with their model answers. They wait for the pass, since an answer may give away a fix. */
 function followUpLines({ design, reached }: WorksheetReport): ReportLine[] {
-  const followUps = reached ? (design?.followUps ?? []) : [];
+  // The question of a challenge stands with that challenge, and its answer comes on request.
+  const ofChallenges = design?.challenges.map(({ toExplain }) => toExplain?.ask) ?? [];
+  const all = reached ? (design?.followUps ?? []) : [];
+  const followUps = all.filter(({ ask }) => !ofChallenges.includes(ask));
   return followUps.map(({ ask, answers }) => ({
     mark: "none",
     text: ask,

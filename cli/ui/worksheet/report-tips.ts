@@ -30,6 +30,11 @@ export function tipsFor(report: WorksheetReport, extras: ReportExtras, isBrief: 
     tips.push("For every finding, and how kata read your worksheet, add --all");
   // Before every request works, other things to try would only compete with the next step.
   if (isBrief || design?.isComputed === false) return tips;
+  const unexplained = design?.challenges.find(({ toExplain }) => toExplain !== undefined);
+  if (unexplained !== undefined && extras.isFinishedRound !== true)
+    tips.push(
+      `Answer the interviewer's question aloud. For a model answer, add --learn ${unexplained.id}`,
+    );
   if (design !== null && report.reached && extras.isFinishedRound !== true)
     tips.push(
       "For a challenge's techniques, trade-off and follow-up, add --learn <id>",

@@ -91,9 +91,9 @@ export function ChallengeCard({
   const column = item && run?.calculation && missingColumn(run.calculation.blueprint, item);
   const position = item === undefined ? 0 : items.indexOf(item) + 1;
   return (
-    <li className="challenge-card" data-state={state}>
+    <li className="challenge-card" data-state={state} data-basis={challenge?.basis}>
       <header className="challenge-head">
-        <StateMark state={state} />
+        <StateMark state={state} basis={challenge?.basis} />
         <h3 ref={heading} tabIndex={-1}>
           {title}
         </h3>

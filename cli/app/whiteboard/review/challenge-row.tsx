@@ -1,7 +1,11 @@
 import type { ReactElement, ReactNode } from "react";
 import {
   type AgendaEntry,
+  assumedLogic,
+  type Basis,
   type ChallengeState,
+  inOwnWords,
+  statementOf,
   techniqueUsed,
 } from "../../../../graders/designs/index.ts";
 import { Icon } from "../../controls/icon.tsx";
@@ -15,6 +19,12 @@ const STATES: Readonly<Record<ChallengeState, { label: string; mark: ReactNode }
   "needs-answer": { label: "Needs your answer", mark: "?" },
   "on-your-word": { label: "On your word", mark: "“" },
   "not-checked": { label: "Not checked", mark: "" },
+};
+
+/** The passes that get no green check. */
+const UNTESTED: Readonly<Partial<Record<Basis, { label: string; mark: ReactNode }>>> = {
+  drawn: { label: "For you to explain", mark: <Icon name="note" /> },
+  assumed: { label: "Passed on an assumption", mark: "if" },
 };
 
 const SHORT_REASONS: Readonly<Record<string, string>> = {
@@ -41,16 +51,20 @@ export function ChallengeRow({
   if (state === "failed") reason = items[0]?.failure?.headline;
   if (state === "passed") reason = calculation && guide && techniqueUsed(calculation, guide)?.name;
   if (state === "on-your-word" && challenge?.explanation) reason = `“${challenge.explanation}”`;
+  const [tried] = inOwnWords(calculation?.blueprint, challenge?.tried ?? []);
+  const ground = challenge?.toExplain
+    ? `“${challenge.toExplain.ask}”`
+    : tried && statementOf(tried);
   return (
-    <li data-state={state}>
+    <li data-state={state} data-basis={challenge?.basis}>
       <button type="button" className="challenge-head" title={title} onClick={onOpen}>
-        <StateMark state={state} />
+        <StateMark state={state} basis={challenge?.basis} />
         <b>{title}</b>{" "}
         <small>
           <em>{stateText(entry)}</em>
           {reason && withCode(` · ${reason}`)}
-          {challenge?.assumed && " · on kata's assumption"}
-        </small>
+        </small>{" "}
+        {ground && <small className="ground">{withCode(ground)}</small>}
       </button>
     </li>
   );
@@ -58,22 +72,29 @@ export function ChallengeRow({
 
 export function stateText({ state, challenge, isOptional }: AgendaEntry): string {
   if (isOptional === true) return "Costs points, but not the pass";
-  if (state === "passed") return challenge?.withHelp ? "Passed with help" : "Passed";
+  if (challenge?.basis === "drawn") return "For you to explain";
+  const passed = challenge?.withHelp ? "Passed with help" : "Passed";
+  if (challenge?.basis === "assumed")
+    return `${passed} if ${assumedLogic(challenge).join(", and if ")}`;
+  if (state === "passed") return passed;
   return STATES[state].label + (challenge?.dispute === undefined ? "" : ", disputed");
 }
 
 export function StateMark({
   state,
+  basis,
   isLabeled = false,
 }: {
   state: ChallengeState;
+  basis?: Basis | undefined;
   isLabeled?: boolean;
 }): ReactElement {
-  const { label, mark } = STATES[state];
+  const { label, mark } = (basis && UNTESTED[basis]) ?? STATES[state];
   return (
     <i
       className="state-mark"
       data-state={state}
+      data-basis={basis}
       role="img"
       aria-label={label}
       aria-hidden={!isLabeled}

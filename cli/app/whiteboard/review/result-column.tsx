@@ -1,5 +1,10 @@
 import { type ReactElement, type ReactNode, use, useState } from "react";
-import { type AgendaEntry, countsByState, statementOf } from "../../../../graders/designs/index.ts";
+import {
+  type AgendaEntry,
+  countsByBasis,
+  countsByState,
+  statementOf,
+} from "../../../../graders/designs/index.ts";
 import { Button, buttonClass } from "../../../ui/parts/button.tsx";
 import { Icon } from "../../controls/icon.tsx";
 import { CompareAddress, ReviewButton } from "../state/page.ts";
@@ -8,27 +13,34 @@ import { useWhiteboard } from "../state/whiteboard.ts";
 import { SheetResult } from "./sheet-result.tsx";
 import { withCode } from "../findings/findings.tsx";
 
-/** The count of the challenges, and whether the design passes. */
+/** Whether the design passes, and how many of its challenges kata has tested. */
 export function ResultCount({ agenda }: { readonly agenda: readonly AgendaEntry[] }): ReactElement {
-  const { design, reached } = useWhiteboard().run?.report ?? {};
-  const { challenges = [] } = design ?? {};
+  const isPassed = useWhiteboard().run?.report.reached === true;
+  const challenges = agenda.flatMap(({ challenge }) => challenge ?? []);
   const passed = challenges.filter(({ state }) => state === "passed");
   const helped = passed.filter(({ withHelp }) => withHelp).length;
   const others = [...(helped > 0 ? [`${helped} with help`] : []), ...countsByState(challenges)];
+  const bases = [...countsByBasis(challenges), ...countsByState(challenges)].join(", ");
   return (
     <header className="result-count">
       <h2 ref={focus} tabIndex={-1}>
-        {passed.length} of {challenges.length} passed{others.length > 0 && ","}{" "}
-        <span>{others.join(", ")}</span>
+        {isPassed ? (
+          "Your design passes"
+        ) : (
+          <>
+            {passed.length} of {challenges.length} passed{others.length > 0 && ","}{" "}
+            <span>{others.join(", ")}</span>
+          </>
+        )}
       </h2>
       <div aria-hidden="true">
-        {challenges.map(({ id, state }) => (
-          <i key={id} data-state={state} />
+        {challenges.map(({ id, state, basis }) => (
+          <i key={id} data-state={state} data-basis={basis} />
         ))}
       </div>
       <p role="status">
-        {reached
-          ? "Your design passes. Open a challenge to see why."
+        {isPassed
+          ? `${bases}.${helped > 0 ? ` ${helped} passed with help.` : ""}`
           : withCode(`Your design does not pass yet. ${whatRemains(agenda)}`)}
       </p>
     </header>

@@ -1,12 +1,22 @@
-import type { ReactElement } from "react";
-import { inOwnWords, statementOf } from "../../../../graders/designs/index.ts";
+import { Fragment, type ReactElement } from "react";
+import {
+  type ChallengeVerdict,
+  inOwnWords,
+  statementOf,
+} from "../../../../graders/designs/index.ts";
 import { FIRST_QUESTIONS, FollowUpList, useFollowUps } from "../defend/follow-up-list.tsx";
 import { withCode } from "../findings/findings.tsx";
 import { useWhiteboard } from "../state/whiteboard.ts";
 import { Readings } from "./readings.tsx";
+import { QuestionToExplain } from "./to-explain.tsx";
 
-/** What the result rests on, and what an interviewer would attack next. */
-export function ResultTray({ onEditStep }: { onEditStep: (line: number) => void }): ReactElement {
+interface Props {
+  readonly challenges: readonly ChallengeVerdict[];
+  readonly onEditStep: (line: number) => void;
+}
+
+/** What the result rests on, and what an interviewer would attack next. The untested challenges come first. */
+export function ResultTray({ challenges, onEditStep }: Props): ReactElement {
   const { run } = useWhiteboard();
   const questions = useFollowUps();
   const unchecked = inOwnWords(run?.calculation?.blueprint, run?.report.design?.notChecked ?? []);
@@ -25,6 +35,16 @@ export function ResultTray({ onEditStep }: { onEditStep: (line: number) => void 
         </Readings>
       </section>
       <section>
+        {challenges.some(({ toExplain }) => toExplain) && <h2>For you to explain</h2>}
+        {challenges.map(
+          ({ id, title, toExplain }) =>
+            toExplain && (
+              <Fragment key={id}>
+                <h3>{title}</h3>
+                <QuestionToExplain {...toExplain} />
+              </Fragment>
+            ),
+        )}
         <h2>An interviewer would attack next</h2>
         <FollowUpList questions={questions.slice(0, FIRST_QUESTIONS)} />
       </section>

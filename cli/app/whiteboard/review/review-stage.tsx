@@ -16,6 +16,7 @@ import { ResultActions, ResultCount } from "./result-column.tsx";
 import { ResultTray } from "./result-tray.tsx";
 import { RoundQuestions } from "./round-questions.tsx";
 import { UncountedWords } from "./uncounted-words.tsx";
+import { useAgendaWithBases } from "./use-agenda-with-bases.ts";
 
 /** What the user has opened. Without an entry, that is the result. */
 interface View {
@@ -39,12 +40,13 @@ export function ReviewStage(): ReactElement {
 function Challenges(): ReactElement {
   const { ui } = useWhiteboard();
   const dispatch = useDispatch();
-  const agenda = useAgenda();
+  const plainAgenda = useAgenda();
   const [skipped, setSkipped] = useState<readonly string[]>([]);
-  const unsettled = agenda.filter(needsWork);
   const [view, setView] = useState(() =>
-    viewOf(agenda.find(({ id }) => id === ui.challenge) ?? unsettled[0]),
+    viewOf(plainAgenda.find(({ id }) => id === ui.challenge) ?? plainAgenda.find(needsWork)),
   );
+  const agenda = useAgendaWithBases(plainAgenda, view.entry);
+  const unsettled = agenda.filter(needsWork);
   const entry = agenda.find(({ id }) => id === view.entry);
   // One suggested change can pass further challenges, whose ideas the user must still get to see.
   const passed = agenda.filter(({ state }) => state === "passed");
@@ -125,7 +127,12 @@ function Challenges(): ReactElement {
     </Button>
   ));
   const isResult = entry === undefined && !isExperiment && ui.box === undefined;
-  const resultTray = <ResultTray onEditStep={(line) => show({ entry: REQUESTS_ENTRY, line })} />;
+  const resultTray = (
+    <ResultTray
+      challenges={agenda.flatMap(({ challenge }) => challenge ?? [])}
+      onEditStep={(line) => show({ entry: REQUESTS_ENTRY, line })}
+    />
+  );
   return (
     <ColumnFrame
       label="Challenges"

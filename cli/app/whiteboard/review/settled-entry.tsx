@@ -11,6 +11,7 @@ import { withCode } from "../findings/findings.tsx";
 import { useDispatch } from "../state/use-ui.ts";
 import { useWhiteboard } from "../state/whiteboard.ts";
 import { StoredAnswers } from "./readings.tsx";
+import { QuestionToExplain } from "./to-explain.tsx";
 import { useGuide } from "./use-guide.ts";
 import { WrittenPart } from "./written-part.tsx";
 
@@ -41,11 +42,28 @@ export function SettledEntry({ entry, technique, onExplain }: Props): ReactEleme
         <WrittenPart part="dataModel" isFolded />
       </>
     );
+  const blueprint = run?.calculation?.blueprint;
+  const { tried = [], assumed = [], toExplain } = challenge;
+  const grounds = inOwnWords(blueprint, [...tried, ...assumed]).map(statementOf);
+  const groundList = grounds.length > 0 && (
+    <ul className="grounds" aria-label="What this rests on">
+      {grounds.map((text) => (
+        <li key={text}>{withCode(text)}</li>
+      ))}
+    </ul>
+  );
+  if (toExplain !== undefined)
+    return (
+      <>
+        <QuestionToExplain {...toExplain} />
+        {groundList}
+      </>
+    );
   if (state === "passed")
     return (
       <>
         <h4 className="technique">{technique?.name ?? "Nothing broke in your design"}</h4>
-        {challenge.assumed && <p>{withCode(challenge.assumed.map(statementOf).join(" "))}</p>}
+        {groundList}
         {technique ? (
           <p>
             {technique.meaning} You use this in{" "}
@@ -68,7 +86,6 @@ export function SettledEntry({ entry, technique, onExplain }: Props): ReactEleme
       </>
     );
 
-  const blueprint = run?.calculation?.blueprint;
   const reasons = new Set(inOwnWords(blueprint, challenge.reasons).map(statementOf));
   const leftOut = guide.requests.find((request) => blueprint?.sketched.includes(request));
   const isUnverified = state === "on-your-word" && leftOut === undefined;

@@ -1,6 +1,5 @@
 import {
   type BlockedRun,
-  blockedRunsOf,
   type Calculation,
   challengesOf,
   type ChallengeVerdict,
@@ -8,7 +7,6 @@ import {
   isAboutSize,
   type KeyUse,
   keyUsesOf,
-  readSheet,
   type Replay,
   type ReportedFinding,
   requestOf,
@@ -18,7 +16,7 @@ import {
   scenariosOf,
   stringParams,
 } from "../../../../graders/designs/index.ts";
-import type { Run } from "../state/run-sheet.ts";
+import { searchRun } from "../state/search-run.ts";
 import type { Whiteboard } from "../state/whiteboard.ts";
 
 /** One page of the tray. Its `id` is unique among a challenge's pages of that kind. */
@@ -47,7 +45,6 @@ const INCIDENT = "incident.";
 const LOAD_CHECKS = new Set(
   "peak sizes machine zone region coldCache slowProvider hotKey".split(" "),
 );
-const blockedRuns = new WeakMap<Run, BlockedRun[]>();
 
 /** The page that demonstrates a finding. Undefined if the finding has no place in the design. */
 export function pageOfFinding(
@@ -125,14 +122,9 @@ export function traitsOf(page: EvidencePage, finding?: ReportedFinding): string[
   ];
 }
 
-function blockedPages({ run, subject, sheet }: Whiteboard, id: string): EvidencePage[] {
-  if (subject === undefined || !run?.report.design) return [];
-  const runs =
-    blockedRuns.get(run) ??
-    blockedRunsOf(subject, readSheet(sheet.text).worksheet, run.report.design);
-  blockedRuns.set(run, runs);
-  return runs
-    .filter(({ challenge }) => challenge === id)
+function blockedPages(whiteboard: Whiteboard, id: string): EvidencePage[] {
+  return searchRun(whiteboard)
+    .blockedRuns.filter(({ challenge }) => challenge === id)
     .map((it) => ({ kind: "replay", id: `${it.check} ${it.line}`, replay: it, blocked: it }));
 }
 

@@ -8,6 +8,7 @@ import {
   hasTypedSteps,
   replayWorksheet,
   reviewWorksheet,
+  withBasesOfPasses,
 } from "../../../../graders/worksheets/index.ts";
 import {
   hasChoices,
@@ -120,10 +121,12 @@ export async function run(
     addRulings(groupFile ?? rulingsFile(file), given);
     report = grade();
   }
+  const withBases = (): WorksheetReport =>
+    withBasesOfPasses(system, worksheet, report, optionsNow().set);
   if (args.learn !== undefined) {
     const { learnChallenge } = await import("./learn-challenge.ts");
     const own = groupFile === undefined ? file : undefined;
-    ctx.stdout.write(learnChallenge(ctx, system, report, args.learn, own, args.json));
+    ctx.stdout.write(learnChallenge(ctx, system, withBases(), args.learn, own, args.json));
     return report.reached ? EXIT.ok : EXIT.failed;
   }
   // Whoever rules on a sheet is reading somebody else's, and is not asked.
@@ -144,6 +147,7 @@ export async function run(
   if (groupFile === undefined && isOwnSheet(workspace, system.slug, file))
     await recordSheet(ctx, workspace, { system: system.slug });
   if (reveal) recordAnswerSeen(ctx, workspace, system.slug);
+  report = withBases();
   const advice =
     args.edition === undefined ? adviseOnEdition(system, worksheet, report, optionsNow()) : null;
   const review = reviewWorksheet(system, worksheet, report, optionsNow().set);

@@ -5,6 +5,7 @@ import {
   readWalkThroughFile,
   readWorksheetText,
   type System,
+  withTexts,
   type WorksheetReport,
 } from "../../../../graders/designs/index.ts";
 import { cannotWrite, replaceChosenFile } from "../../../../graders/files/index.ts";
@@ -45,10 +46,15 @@ export function learnChallenge(
   }
   const challenge = challenges.find((it) => it.id === id);
   if (challenge === undefined) throw notOneOf("worksheet grade", "--learn", id, ids);
-  const { state, withHelp } = report.design?.challenges.find((it) => it.id === id) ?? {};
+  const { state, withHelp, basis, toExplain } =
+    report.design?.challenges.find((it) => it.id === id) ?? {};
   const { title, explanation, techniques, tradeOff, followUp } = challenge;
+  const own = toExplain?.ask === followUp.ask ? undefined : toExplain;
   const paragraphs = [
     title,
+    ...(own
+      ? [`For you to explain: “${own.ask}”\nModel answer: ${own.answers.join(" Or: ")}`]
+      : []),
     explanation,
     `Usual techniques: ${techniques.join(", ")}.\nTrade-off: ${tradeOff}`,
     `An interviewer would ask: “${followUp.ask}”\nModel answer: ${followUp.answer}`,
@@ -60,7 +66,8 @@ export function learnChallenge(
       `Your worksheet now says \`help ${id}\`. That costs no points, and halves what this challenge counts in Progress.`,
     );
   }
-  if (isJson) return `${JSON.stringify({ schemaVersion: 1, ...challenge, state }, null, 2)}\n`;
+  const json = { schemaVersion: 1, ...challenge, state, basis, toExplain };
+  if (isJson) return `${JSON.stringify(json, withTexts, 2)}\n`;
   return `${wrap(withoutControls(paragraphs.join("\n\n")), Math.min(ctx.columns, 100))}\n`;
 }
 

@@ -50,8 +50,8 @@ export const BASES = {
     why: `If that were wrong: ${p.otherwise}.`,
   }),
   "untestable-challenge": (p: { reason?: string | undefined }): Message => ({
-    what: "kata cannot test this in any design.",
-    why: asSentence(p.reason ?? "it only sees that the parts are drawn"),
+    what: "kata cannot fully test this in any design.",
+    why: asSentence(p.reason ?? "a rule can only see that the parts of an answer are drawn"),
   }),
   "untested-guarantee": (p: { promise: string }): Message => ({
     what: `kata has not tested whether ${p.promise}.`,
