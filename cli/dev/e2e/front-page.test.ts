@@ -27,7 +27,7 @@ test("the demo shows both halves, with the grade that the README quotes", () => 
     /Score 0\/100[^]*properties 70\/70[^]*A and B both believe[^]*0 rows[^]*passes: 100/,
   );
   for (const part of quotedOutput("grade")) expect(stdout).toContain(part);
-  expect(status).toBe(0);
+  expect(status, stdout).toBe(0);
 }, 240_000);
 
 test.for(["start bloom-filter", "worksheet twitter"])(

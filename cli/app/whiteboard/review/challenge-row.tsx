@@ -5,7 +5,7 @@ import {
   type Basis,
   type ChallengeState,
   inOwnWords,
-  statementOf,
+  messageOf,
   techniqueUsed,
 } from "../../../../graders/designs/index.ts";
 import { Icon } from "../../controls/icon.tsx";
@@ -49,12 +49,13 @@ export function ChallengeRow({
   const guide = useGuide(id);
   let reason = SHORT_REASONS[challenge?.reasons[0]?.rule ?? ""];
   if (state === "failed") reason = items[0]?.failure?.headline;
-  if (state === "passed") reason = calculation && guide && techniqueUsed(calculation, guide)?.name;
+  if (state === "passed" && challenge?.toExplain === undefined)
+    reason = calculation && guide && techniqueUsed(calculation, guide)?.name;
   if (state === "on-your-word" && challenge?.explanation) reason = `“${challenge.explanation}”`;
   const [tried] = inOwnWords(calculation?.blueprint, challenge?.tried ?? []);
   const ground = challenge?.toExplain
     ? `“${challenge.toExplain.ask}”`
-    : tried && statementOf(tried);
+    : tried && messageOf(tried).what;
   return (
     <li data-state={state} data-basis={challenge?.basis}>
       <button type="button" className="challenge-head" title={title} onClick={onOpen}>

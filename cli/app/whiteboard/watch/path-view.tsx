@@ -2,6 +2,7 @@ import {
   type ChallengeVerdict,
   type Hop,
   inOwnWords,
+  isTested,
   type ReportedFinding,
   type Route,
   statementOf,
@@ -18,7 +19,7 @@ export function pathView(
   { whiteboard, calculation, finding }: EvidenceContext,
   route: Route,
   challenge: ChallengeVerdict | undefined,
-  isPassed: boolean = challenge?.state === "passed",
+  isPassed: boolean = challenge !== undefined && isTested(challenge),
 ): EvidenceView {
   const { hops } = route;
   const marked = finding

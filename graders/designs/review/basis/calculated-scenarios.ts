@@ -7,7 +7,7 @@ import type { Challenge, Coverage } from "../../task/challenge.ts";
 import { assignFinding } from "../challenges/assign-finding.ts";
 import { coversCheck } from "../challenges/challenge-checks.ts";
 import type { DesignVerdict } from "../verdict/design-verdict.ts";
-import type { TriedScenario } from "./basis-messages.ts";
+import type { TriedScenario } from "../challenges/basis-messages.ts";
 
 /** The checks that calculate a failure of the whole design. A challenge gets them by their name, or by their topic. */
 const FAILURES = new Set(["machine", "zone", "region", "coldCache", "slowProvider"]);

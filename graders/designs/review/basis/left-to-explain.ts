@@ -1,20 +1,36 @@
 import type { Blueprint } from "../../calculate/blueprint.ts";
+import type { Calculation } from "../../calculate/calculation.ts";
+import { stepsWithLogic } from "../../rules/conditions/asked-logic.ts";
+import { holds } from "../../rules/conditions/conditions.ts";
 import type { Challenge } from "../../task/challenge.ts";
+import type { Condition } from "../../task/condition.ts";
 import type { Diagnostic } from "../../text/diagnostic.ts";
+import { assignFinding } from "../challenges/assign-finding.ts";
 import { coversCheck } from "../challenges/challenge-checks.ts";
 import type { ToExplain } from "../challenges/challenge-verdict.ts";
 import type { DesignVerdict } from "../verdict/design-verdict.ts";
 
-/** The part of a challenge that no rule tests, if it has such a part. */
+type Question = Omit<ToExplain, "reason">;
+
+/**
+ * The part of a challenge that no rule tests, if it has such a part.
+ * @param trial what the search has found for this challenge
+ */
 export function leftToExplain(
   challenge: Challenge,
-  { task }: Blueprint,
+  calculation: Calculation,
   { followUps = [], notChecked }: DesignVerdict,
+  trial?: Diagnostic,
 ): ToExplain | undefined {
+  const { blueprint } = calculation;
+  const { task } = blueprint;
   const { untestable, promises } = challenge;
   const reason = { rule: "untestable-challenge", params: { reason: untestable } } as const;
-  // For a problem's question, a rule only sees that the parts of a right answer are drawn.
-  const question = followUps.find(({ id }) => coversCheck(challenge, `question.${id}`));
+  // For a problem's question, a rule only sees that the parts of a right answer are drawn or stated.
+  const drawn = followUps.find(
+    ({ id }) => coversCheck(challenge, `question.${id}`) && !isReplayed(blueprint, id, trial),
+  );
+  const question = drawn ?? statedLogic(challenge, calculation);
   if (question !== undefined) return { ask: question.ask, answers: question.answers, reason };
   if (untestable !== undefined) return followUpOf(challenge, reason);
   for (const { id, that: promise, question: asked } of task.promises ?? []) {
@@ -32,4 +48,36 @@ export function leftToExplain(
 /** A challenge's own follow-up, as the question to answer. */
 export function followUpOf({ followUp }: Challenge, reason: Diagnostic): ToExplain {
   return { ask: followUp.ask, answers: [followUp.answer], reason };
+}
+
+/** Whether all that a right answer needs is the guard on a write whose race kata has replayed. */
+function isReplayed(blueprint: Blueprint, id: string, trial: Diagnostic | undefined): boolean {
+  const runs = trial?.rule === "tried-replays" ? trial.params.runs : [];
+  const racedSteps = runs.flatMap((run) => (run.event === "race" ? `write ${run.data}` : []));
+  const isRacedGuard = (it: Condition): boolean =>
+    "how" in it &&
+    it.how === "guarded" &&
+    racedSteps.includes(it.step ?? "") &&
+    holds(blueprint, it) === true;
+  const options = blueprint.task.retiredQuestions?.[id]?.options ?? [];
+  return options.some(
+    ({ consequence, needs }) =>
+      consequence === undefined &&
+      needs.length > 0 &&
+      needs.every(({ anyOf }) => anyOf.some(isRacedGuard)),
+  );
+}
+
+/** A question about the user's logic that belongs to this challenge. kata takes its answer as stated. */
+function statedLogic(challenge: Challenge, calculation: Calculation): Question | undefined {
+  const { blueprint } = calculation;
+  for (const [id, question] of Object.entries(blueprint.task.logic ?? {})) {
+    const [step] = stepsWithLogic(blueprint, question);
+    const answer = { rule: "own-answer", line: step?.line } as const;
+    const owner = step && assignFinding(calculation, `question.${id}`, answer);
+    if (owner?.challenge.id !== challenge.id) continue;
+    const right = question.options.filter(({ consequence }) => consequence === undefined);
+    return { ask: question.ask, answers: right.map(({ text }) => text) };
+  }
+  return undefined;
 }

@@ -1,5 +1,5 @@
 import type { Replay } from "../../replay/replay.ts";
-import type { TriedRun } from "./basis-messages.ts";
+import type { TriedRun } from "../challenges/basis-messages.ts";
 
 /** The actions that start the trouble in a run, other than a race. The first that a run has names it. */
 const EVENTS = new Map<string, Extract<TriedRun, { box: string }>["event"]>([

@@ -41,7 +41,7 @@ export function searchTrials(
     (it) =>
       verdict.isComputed &&
       !trials.has(it.id) &&
-      leftToExplain(it, blueprint, verdict) === undefined &&
+      leftToExplain(it, calculation, verdict) === undefined &&
       !isAboutLoad(it, calculation, verdict),
   );
   return new Map([...trials, ...inspectSteps(subject, calculation, untried)]);

@@ -36,7 +36,7 @@ function withBasis(
   const tried = trial === undefined ? [] : [trial];
   if (scenarios.length > 0) tried.push({ rule: "tried-calculations", params: { scenarios } });
   if (assumedLogic(result).length > 0) return { ...result, basis: "assumed", tried };
-  const toExplain = leftToExplain(challenge, calculation.blueprint, verdict);
+  const toExplain = leftToExplain(challenge, calculation, verdict, trial);
   if (toExplain !== undefined) return { ...result, basis: "drawn", tried, toExplain };
   if (trial?.rule === "tried-replays") return { ...result, basis: "replayed", tried };
   if (trial !== undefined) return { ...result, basis: "inspected", tried };

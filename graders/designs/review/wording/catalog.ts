@@ -11,7 +11,7 @@ import type { Message, Messages } from "../../text/message.ts";
 import { REMEDIES } from "../advice/remedy-messages.ts";
 import { TO_DO } from "../advice/to-do-messages.ts";
 import { ASSUMPTIONS } from "../assume/assumption-messages.ts";
-import { BASES } from "../basis/basis-messages.ts";
+import { BASES } from "../challenges/basis-messages.ts";
 import { CHALLENGES } from "../challenges/challenge-messages.ts";
 import { EDITIONS } from "../points/edition-messages.ts";
 import { ESTIMATES } from "../points/estimates/estimate-messages.ts";

@@ -1,0 +1,105 @@
+import { expect, test } from "vitest";
+import { challengesWithBases } from "../../../fixtures/challenges-with-bases.ts";
+import { editedSheet } from "../../../fixtures/design-sheet.ts";
+import { SAMPLED_SYSTEMS } from "../../../fixtures/sampled-systems.ts";
+import { countsByBasis, isTested } from "../challenges/challenge-verdict.ts";
+import { judgeDesign } from "../verdict/judge-design.ts";
+import { statementOf } from "../wording/word.ts";
+import { assumedLogic } from "./assumed-logic.ts";
+
+function ours(slug: string, edits: [string, string][] = [], edition?: number) {
+  return challengesWithBases(editedSheet(slug, { edits }, edition));
+}
+
+test.for([
+  ["ticket-booking", "sameSeat", "replayed", "Replayed: two requests write one row of `seats`"],
+  ["twitter", "sentTwice", "replayed", "Replayed: Client sends a request twice"],
+  ["twitter", "serverDies", "replayed", "Tweet service crashes between two steps"],
+  ["whatsapp", "sentTwice", "replayed", "twice"],
+  ["twitter", "viralTweet", "calculated", "Calculated: “A tweet goes viral"],
+  ["twitter", "feeds", "calculated", "at the peak, the busiest box is"],
+  ["twitter", "followers", "inspected", "Inspected: the delay of Kafka → Fan-out"],
+  ["whatsapp", "otherServer", "inspected", "the routing of Delivery workers → Chat servers"],
+  ["rate-limiter", "ruleChanges", "inspected", "the timer of Gateway → Rule service"],
+] as const)("in our %s, %s is %s, and names what was tried", ([slug, id, basis, words]) => {
+  const challenge = ours(slug)[id]!;
+  expect(challenge.basis).toBe(basis);
+  expect(statementOf(challenge.tried![0]!)).toContain(words);
+  expect(challenge.toExplain).toBeUndefined();
+});
+
+test("a challenge whose parts are only drawn is left to explain, even if a part was replayed", () => {
+  const { holdEnds } = ours("ticket-booking");
+  expect(holdEnds).toMatchObject({
+    state: "passed",
+    basis: "drawn",
+    tried: [{ rule: "tried-replays" }],
+    toExplain: { reason: { rule: "untestable-challenge" } },
+  });
+  expect(holdEnds!.toExplain!.ask).toContain("after their hold has run out");
+  expect(holdEnds!.toExplain!.answers).not.toEqual([]);
+});
+
+test("a question that only asks for a guard is answered by the replay of its race", () => {
+  expect(ours("uber")["twoRiders"]!.basis).toBe("replayed");
+});
+
+test("a guarantee that is listed as not checked takes its challenge's green check", () => {
+  const { subject, sheet } = editedSheet("twitter", { edits: [] });
+  const challenges = subject.task.challenges!.map((it) =>
+    it.id === "feeds" ? { ...it, promises: ["deletedTweet"] } : it,
+  );
+  const linked = { ...subject, task: { ...subject.task, challenges } };
+  expect(challengesWithBases({ subject: linked, sheet })["feeds"]).toMatchObject({
+    basis: "drawn",
+    toExplain: { reason: { rule: "untested-guarantee" } },
+  });
+});
+
+test("a challenge that its problem marks as untestable gives the reason", () => {
+  const { subject, sheet } = editedSheet("twitter", { edits: [] });
+  const challenges = subject.task.challenges!.map((it) => ({ ...it, untestable: "it is prose" }));
+  const marked = { ...subject, task: { ...subject.task, challenges } };
+  const { toExplain } = challengesWithBases({ subject: marked, sheet })["feeds"]!;
+  expect(statementOf(toExplain!.reason)).toMatch(/in any design\. It is prose\.$/);
+});
+
+test("assumed logic takes the green check, and an assumed setting does not", () => {
+  const edits: [string, string][] = [
+    [" [ack=after]", ""],
+    [" [except=largest]", ""],
+  ];
+  const { celebrity, serverDies } = ours("twitter", edits, 4);
+  expect(celebrity!.basis).toBe("assumed");
+  expect(assumedLogic(celebrity!)[0]).toMatch(/^your fan-out skips celebrities/);
+  expect(serverDies!.assumed).not.toEqual([]);
+  expect(serverDies!.basis).toBe("replayed");
+});
+
+test("only a pass has a basis", () => {
+  const { sentTwice, viralTweet } = challengesWithBases(
+    editedSheet("twitter", { wrongDesign: "posted-twice", edits: [] }),
+  );
+  expect(sentTwice).toMatchObject({ state: "failed" });
+  expect(sentTwice).not.toHaveProperty("basis");
+  expect(isTested(viralTweet!)).toBe(true);
+});
+
+test.for(SAMPLED_SYSTEMS)("in %s, every pass has a basis, and no state changes", (slug) => {
+  const design = editedSheet(slug, { edits: [] });
+  const challenges = Object.values(challengesWithBases(design));
+  expect(challenges).toMatchObject(judgeDesign(design.subject, design.sheet).challenges);
+  for (const challenge of challenges.filter(({ state }) => state === "passed")) {
+    expect(challenge.basis).toBeDefined();
+    expect(isTested(challenge) && challenge.tried!.length === 0).toBe(false);
+    expect(challenge.toExplain !== undefined).toBe(challenge.basis === "drawn");
+  }
+});
+
+test("the counts leave out what is zero", () => {
+  const bases = ["replayed", "calculated", "inspected", "drawn", "drawn"] as const;
+  expect(countsByBasis([...bases.map((basis) => ({ basis })), {}])).toEqual([
+    "3 tested by kata",
+    "2 for you to explain",
+  ]);
+});
