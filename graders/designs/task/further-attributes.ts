@@ -35,6 +35,15 @@ export const FILLED_BY: Attribute = {
   },
 };
 
+/** How a provider reports the outcome of a call, in a design that has its webhook. */
+const OUTCOME: Attribute = {
+  ask: "What does the provider's response to this call say?",
+  choices: {
+    response: "That the work is done. The webhook only repeats that, or adds later news",
+    webhook: "That the work has begun. The webhook reports whether it has succeeded",
+  },
+};
+
 /** Who shares a cached response. Only relevant to requests with a private response. */
 export const SHARED_BY: Attribute = {
   ask: "Which requests get the same cached copy?",
@@ -138,6 +147,7 @@ const LATER_ATTRIBUTES = new Map([
   ...Object.entries(POLICY_ATTRIBUTES),
   ["sharedBy", SHARED_BY],
   ["filledBy", FILLED_BY],
+  ["outcome", OUTCOME],
   ["knows", KNOWS],
   ["readers", READERS],
   ["split", SPLIT],
