@@ -1,7 +1,7 @@
 import { unplayedSettings } from "../../incidents/unplayed-settings.ts";
 import type { Blueprint } from "../../calculate/blueprint.ts";
 import type { Check } from "../../rules/check.ts";
-import { holds } from "../../rules/conditions/conditions.ts";
+import { isProven, restsOnName } from "../../rules/conditions/matching-names.ts";
 import type { Guarantee } from "../../task/guarantee.ts";
 import { type Diagnostic, diagnosticOf } from "../../text/diagnostic.ts";
 import { distinctDoubts } from "../challenges/distinct-doubts.ts";
@@ -23,11 +23,11 @@ export function notCheckedIn(blueprint: Blueprint, extent: Extent): Diagnostic[]
   if (task.promises === undefined) items.push({ rule: "promises-not-listed" });
   const guarantees = (task.promises ?? []).filter(({ isUnstated }) => isUnstated !== true);
   const isShown = ({ shownBy = [] }: Guarantee): boolean =>
-    shownBy.some((condition) => holds(blueprint, condition) === true);
+    shownBy.some((condition) => isProven(blueprint, condition));
   for (const guarantee of guarantees)
     if (
       !sketched.includes(guarantee.in ?? "") &&
-      isLeftOpen(guarantee, extent) &&
+      isLeftOpen(blueprint, guarantee, extent) &&
       !isShown(guarantee)
     )
       items.push({ rule: "promise-not-checked", params: { promise: guarantee.that } });
@@ -54,7 +54,11 @@ function uncheckedConditions({ hops }: Blueprint): Diagnostic[] {
 }
 
 /** Whether neither a rule nor one of the task's questions checks a guarantee. */
-function isLeftOpen({ isChecked, question }: Guarantee, { isComputed, checks }: Extent): boolean {
+function isLeftOpen(
+  blueprint: Blueprint,
+  { isChecked, question }: Guarantee,
+  { isComputed, checks }: Extent,
+): boolean {
   if (isChecked) return false;
   if (question === undefined) return true;
   if (!isComputed) return false;
@@ -63,7 +67,9 @@ function isLeftOpen({ isChecked, question }: Guarantee, { isComputed, checks }: 
     check === undefined ||
     check.untested === "notAsked" ||
     check.untested === "unclear" ||
-    hasOwnAnswer(check)
+    hasOwnAnswer(check) ||
+    // An answer that is taken on trust has an entry of its own.
+    (check.untested !== "believed" && restsOnName(blueprint, question))
   );
 }
 
