@@ -1,13 +1,14 @@
 import type { Route } from "../../calculate/blueprint.ts";
 import type { Calculation } from "../../calculate/calculation.ts";
 import type { DraftFinding } from "../../rules/check.ts";
-import { familyOf, skillOfFinding } from "../../rules/look-up.ts";
+import { familyOf } from "../../rules/look-up.ts";
 import type { Challenge, Coverage } from "../../task/challenge.ts";
 import { challengesOf } from "../../task/default-challenges.ts";
 import type { DesignTask } from "../../task/design-parts.ts";
 import { type Topic, TOPIC_OF_SKILL } from "../../task/topics.ts";
 import { loadSources } from "../../calculate/load-sources.ts";
 import { headlineKeyOf } from "./headline-key.ts";
+import { failureBehind, topicBrokenBy } from "./schema-findings.ts";
 
 /** The challenge that covers a finding. */
 interface Assignment {
@@ -82,6 +83,7 @@ function traitsOf(calculation: Calculation, check: string, asked: DraftFinding):
     names: [
       topicOf(task, check, finding),
       check,
+      failureBehind(finding.rule),
       finding.rule,
       headlineKey === check ? undefined : headlineKey,
     ],
@@ -113,9 +115,8 @@ function routesOf(calculation: Calculation, check: string, finding: DraftFinding
 function topicOf(task: DesignTask, check: string, finding: DraftFinding): Topic | undefined {
   // kata sizes boxes to fit their load, so too much load can show only in the bill.
   if (finding.rule === "over-budget" || finding.rule === "too-expensive") return "load";
-  // A table or an operation that lets a duplicate through breaks the challenge about that duplicate.
-  const lacking = finding.topic === "schema" ? skillOfFinding(finding.rule) : undefined;
-  if (lacking === "retries" || lacking === "races") return TOPIC_OF_SKILL[lacking];
+  const broken = topicBrokenBy(finding.rule);
+  if (broken !== undefined) return broken;
   const { reason } = (finding.params ?? {}) as PlaceParams;
   const questions = { ...task.questions, ...task.logic, ...task.retiredQuestions };
   const flaws = Object.values(task.requests).flatMap((request) => request.flaws);

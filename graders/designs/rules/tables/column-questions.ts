@@ -51,9 +51,8 @@ export function settle(model: BoundModel, suspect: SuspectColumn): Finding[] {
     const line = ANSWER_LINES.column(table.name, column.name, `${words} (${claim})`);
     return adding(model, table, line, capitalized(words));
   });
-  return [
-    askWith({ rule: "ask-column-content", params: placeOf(table, column) }, table.line, choices),
-  ];
+  const question = { rule: "ask-column-content", params: placeOf(table, column) } as const;
+  return [{ ...askWith(question, table.line, choices), decides: flaw }];
 }
 
 export function placeOf(table: WrittenEntity, { name }: WrittenColumn): TableColumn {

@@ -99,7 +99,8 @@ function endlessClaims(blueprint: Blueprint, route: Route): Finding[] {
     const exemptions = claim.unless.filter(
       (it) => !("field" in it && isEndlessLock(blueprint, taking)),
     );
-    findings.push(...unlessExempt(blueprint, exemptions, [finding]));
+    for (const left of unlessExempt(blueprint, exemptions, [finding]))
+      findings.push(left === finding ? left : { ...left, decides: endless });
   }
   return findings;
 }
