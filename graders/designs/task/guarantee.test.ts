@@ -77,7 +77,8 @@ describe.each(systemSources(PACKAGE_ROOT).map(({ slug }) => slug))("%s", (slug) 
     (challenge) => {
       const names = challenge.covers.flatMap(({ findings }) => findings);
       const skipsIncidents = !names.some((name) => name.startsWith("incident."));
-      const changes = challenge.promises.map((id) => breaches[id]!.withoutTicks ?? breaches[id]!);
+      const ownBreaches = challenge.promises.flatMap((id) => breaches[id] ?? []);
+      const changes: Change[] = ownBreaches.map((it) => it.withoutTicks ?? it);
       const ownChange = BROKEN_CHALLENGES[slug]?.[challenge.id];
       if (ownChange !== undefined) changes.push(ownChange);
       const outcomes = changes.map(({ wrongDesign, edits = [] }) => {

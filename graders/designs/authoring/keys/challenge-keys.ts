@@ -8,7 +8,7 @@ export const CHALLENGE_PARTS: readonly DescribedPart[] = [
     title: "The situation, without its fix: `Two riders want one driver`.",
     skill: "The skill for which the result counts in Progress.",
     requests: "The requests that it needs. If a design leaves one out, it is not checked.",
-    promises: "The IDs of the guarantees that it tests.",
+    promises: "The IDs of its guarantees. It gets no green check while one is not checked.",
     covers: "The findings that fail it.",
     explanation: "Two or three sentences for somebody who is stuck: why it breaks, and the idea.",
     techniques: "The names of the usual solutions: `conditional write`.",

@@ -33,12 +33,13 @@ export function leftToExplain(
   const question = drawn ?? statedLogic(challenge, calculation);
   if (question !== undefined) return { ask: question.ask, answers: question.answers, reason };
   if (untestable !== undefined) return followUpOf(challenge, reason);
-  for (const { id, that: promise, question: asked } of task.promises ?? []) {
+  for (const { id, that: promise, question: asked, shownBy } of task.promises ?? []) {
     const isOpen = notChecked.some(
       (it) => it.rule === "promise-not-checked" && it.params.promise === promise,
     );
     if (!isOpen || !promises.includes(id)) continue;
-    const open = followUpOf(challenge, { rule: "untested-guarantee", params: { promise } });
+    const params = { promise, ...(shownBy === undefined && { isUntestable: true }) };
+    const open = followUpOf(challenge, { rule: "untested-guarantee", params });
     const { ask, answers } = followUps.find((it) => it.id === asked) ?? open;
     return { ...open, ask, answers };
   }

@@ -53,8 +53,8 @@ export const BASES = {
     what: "kata cannot fully test this in any design.",
     why: asSentence(p.reason ?? "a rule can only see that the parts of an answer are drawn"),
   }),
-  "untested-guarantee": (p: { promise: string }): Message => ({
-    what: `kata has not tested whether ${p.promise}.`,
+  "untested-guarantee": (p: { promise: string; isUntestable?: boolean }): Message => ({
+    what: `kata ${p.isUntestable === true ? "cannot test in any design" : "has not tested"} whether ${p.promise}.`,
   }),
   "nothing-to-test": (): Message => ({
     what: "Nothing broke, but kata found no step of yours to test for this.",
