@@ -20,15 +20,23 @@ export function dropsRetry({ attributes: { onConflict, state } }: Hop): boolean 
   return onConflict === "stop" || state !== undefined ? true : undefined;
 }
 
-/** The writes at which a retry says that it stops, so that a crash right after one of them loses the effect. */
-export function stopsThatLose(blueprint: Blueprint, { task, hops }: Route, effect: Hop): Hop[] {
+/**
+ * The writes at which a retry stops, so that a crash right after one of them loses the effect.
+ * @param stops by default, the writes that say that they stop
+ */
+export function stopsThatLose(
+  blueprint: Blueprint,
+  { task, hops }: Route,
+  effect: Hop,
+  stops: readonly Hop[] = stopsBefore(effect, hops),
+): Hop[] {
   const writes = hops.filter(({ verb }) => verb === "write");
   // A caller whose retry fails a condition is refused, and so is never promised data that was not stored.
   const isRefusalEnough =
     precedesReply(effect) &&
     blueprint.data(effect.name).loss === "never" &&
     task?.mustFollow.includes(stepOf(effect)) !== true;
-  return stopsBefore(effect, hops).filter((stop) => {
+  return stops.filter((stop) => {
     const next = nextStepTo(effect, stop, hops);
     if (next?.verb === "write" && commitTogether(stop, next, writes)) return false;
     return conflictsWithRetry(blueprint, stop) && (isDeduplication(stop) || !isRefusalEnough);

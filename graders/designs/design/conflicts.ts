@@ -17,6 +17,19 @@ export function stopsBefore(step: Hop, hops: readonly Hop[]): Hop[] {
   const stops = hops.filter(
     (hop) => hop.verb === "write" && !goesOn(hop) && stated.some((it) => isOneMessage(it, hop)),
   );
+  return writesThatSkip(step, stops, hops);
+}
+
+/** The writes that would skip this step if they stopped on a conflict, and that do not say whether they do. */
+export function possibleStopsBefore(step: Hop, hops: readonly Hop[]): Hop[] {
+  const stated = hops.filter(({ attributes }) => "onConflict" in attributes);
+  const silent = hops.filter(
+    (hop) => hop.verb === "write" && !stated.some((it) => isOneMessage(it, hop)),
+  );
+  return writesThatSkip(step, silent, hops);
+}
+
+function writesThatSkip(step: Hop, stops: readonly Hop[], hops: readonly Hop[]): Hop[] {
   return stops.filter((stop) => {
     const next = nextStepTo(step, stop, hops);
     return next !== undefined && !isOneMessage(next, stop) && !isAfterFailure(stop, hops);

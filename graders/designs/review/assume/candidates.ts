@@ -10,6 +10,7 @@ import { STATUS } from "../../rules/writes/attribute-columns.ts";
 import { callerKeyOf, mentionsCaching } from "../../sheet/implied-attributes.ts";
 import { isId, isRowId } from "../../sheet/tables/column-kinds.ts";
 import { isInForce } from "../../task/editions/editions.ts";
+import { ASKS_LOGIC } from "../../task/editions/task-in-edition.ts";
 import { purposeOf } from "../../text/field-purpose.ts";
 import { isSameName, nameWords } from "../../text/names.ts";
 
@@ -42,7 +43,7 @@ export const CANDIDATES: Readonly<Record<string, (step: SilentStep) => Candidate
   copy: () => [plain("nearest")],
   fail: () => [plain("stop")],
   sharedBy: () => [plain("all")],
-  mode: ({ question }) => [question.topic === "race" ? safe("update") : plain("overwrite")],
+  mode: (step) => (step.question.topic === "race" ? safeLogic(step, "update") : [plain("overwrite")]),
   // A consumer is offered `after`. A sender is asked only at an open arrow, which suggests that it does not wait.
   ack: () => [safe("after"), plain("none")],
   spread: () => [safe("dns")],
@@ -53,6 +54,11 @@ export const CANDIDATES: Readonly<Record<string, (step: SilentStep) => Candidate
   id: safeId,
   state: likelyStates,
 };
+
+/** A favorable value that is the user's logic, and not a setting. Later editions ask instead. */
+function safeLogic({ blueprint }: SilentStep, value: string): Candidate[] {
+  return isInForce(ASKS_LOGIC, blueprint.edition) ? [] : [safe(value)];
+}
 
 function earlierSteps({ route, hop }: SilentStep): string[] {
   return route.hops.slice(0, route.hops.indexOf(hop)).map(stepOf);
@@ -171,9 +177,9 @@ function likelyStates(step: SilentStep): Candidate[] {
   const columns = stepTableOf(blueprint, hop)?.table.columns;
   const hasStatus = columns?.some(({ name }) => nameWords(name).some((it) => STATUS.test(it)));
   if (hasStatus === false) return [];
-  if (hop.verb === "read") return [safe("pending")];
+  if (hop.verb === "read") return safeLogic(step, "pending");
   const isFirst = route.task !== undefined && !earlierSteps(step).includes(stepOf(hop));
   const later = isFirst ? blueprint.hops : route.hops.slice(route.hops.indexOf(hop));
   const isCompleted = later.some((it) => stepOf(it) === stepOf(hop) && it.line !== hop.line);
-  return isCompleted ? [safe("pending"), plain("done")] : [plain("done")];
+  return isCompleted ? [...safeLogic(step, "pending"), plain("done")] : [plain("done")];
 }

@@ -12,6 +12,9 @@ export interface AskedStep extends NonNullable<Finding["asks"]> {
 /** The attributes that are asked for each step separately, since their values often differ between requests. */
 const BY_REQUEST = ["copy", "fail"];
 
+/** The attributes that one answer covers wherever the same data is written to the same store. */
+const BY_STORE = ["guard", "onConflict"];
+
 /** Sorts steps into the groups that one answer covers. Groups and their steps keep the given order. */
 export function equivalentSteps(
   steps: readonly AskedStep[],
@@ -38,9 +41,9 @@ export function equivalentSteps(
 
 /** The grouping key of a design-wide decision, such as when to ack. Undefined if each arrow needs its own answer. */
 function sharedSubject({ question, attribute }: AskedStep): string | undefined {
-  if (question.rule !== "ask-attribute") return undefined;
+  if (question.rule !== "ask-attribute" && question.rule !== "ask-duplicate-stops") return undefined;
   const { to, step = "" } = question.params.at;
   if (attribute === "ack") return "all queues";
   const isProviderKey = attribute === "key" && step.startsWith("call");
-  return isProviderKey || attribute === "guard" ? `${to} ${step}` : undefined;
+  return isProviderKey || BY_STORE.includes(attribute) ? `${to} ${step}` : undefined;
 }

@@ -78,10 +78,12 @@ function stepQuestion(
 
 /** The first step's question, which also names the arrows of the others. */
 function namingAll([{ question }, ...rest]: readonly [AskedStep, ...AskedStep[]]): Diagnostic {
-  if (question.rule !== "ask-attribute") return question;
+  if (question.rule !== "ask-attribute" && question.rule !== "ask-duplicate-stops") return question;
   const others = rest
-    .flatMap((it) => (it.question.rule === "ask-attribute" ? [it.question.params.at] : []))
+    .flatMap(({ question: it }) =>
+      it.rule === "ask-attribute" || it.rule === "ask-duplicate-stops" ? [it.params.at] : [],
+    )
     .filter((place) => arrowOf(place) !== arrowOf(question.params.at));
   if (others.length === 0) return question;
-  return { rule: "ask-attribute", params: { ...question.params, others } };
+  return { ...question, params: { ...question.params, others } } as Diagnostic;
 }

@@ -1,16 +1,54 @@
 import type { Blueprint, Route } from "../../calculate/blueprint.ts";
 import { stopsThatLose } from "../../calculate/stopped-retries.ts";
-import { nextStepTo, stepsToResume } from "../../design/conflicts.ts";
-import { type Hop, isDurableWrite, stepsBefore } from "../../design/design.ts";
-import { ask } from "../ask.ts";
+import { nextStepTo, possibleStopsBefore, stepsToResume } from "../../design/conflicts.ts";
+import { type Hop, isDurableWrite, isOneMessage, stepsBefore } from "../../design/design.ts";
+import { isInForce } from "../../task/editions/editions.ts";
+import { ASKS_LOGIC } from "../../task/editions/task-in-edition.ts";
+import type { Message } from "../../text/message.ts";
+import { ask, askFor, type AtStep, placeOf, questionAt, type StepPlace } from "../ask.ts";
 import { type Finding, gate } from "../check.ts";
+import { defineMessage } from "../rule.ts";
 import { reportedStep } from "../steps/reported-step.ts";
+import { markedTooEarly } from "./done-too-early.ts";
 import { sharesTransaction, unlessRepaired } from "./dual-writes.ts";
+
+export const STOPPED_WORK_MESSAGES = {
+  "ask-duplicate-stops": defineMessage({
+    word: (p: AtStep & { others?: readonly StepPlace[] }): Message =>
+      questionAt(p.at, "A retry finds this write already made. What happens next?", p.others),
+    examples: [{ at: { from: "API", to: "DB", step: "write tweets" } }],
+  }),
+};
+
+const AFTER_DUPLICATE = {
+  stop: "It takes the work as done, and skips the later steps",
+  continue: "It goes on to the later steps, which may have run already",
+};
 
 /** Finds an effect that is lost for good, because the retry after a crash stops at an earlier write. */
 export function stoppedWork(blueprint: Blueprint, route: Route, effect: Hop): Finding[] {
+  return lossAt(blueprint, route, effect, stopsThatLose(blueprint, route, effect));
+}
+
+/** Asks whether a duplicate stops at a write, if only a retry that gets past that write saves the effect. */
+export function askWhetherRetryStops(blueprint: Blueprint, route: Route, effect: Hop): Finding[] {
+  if (!isInForce(ASKS_LOGIC, blueprint.edition)) return [];
+  const { hops } = route;
+  for (const stop of stopsThatLose(blueprint, route, effect, possibleStopsBefore(effect, hops))) {
+    if (lossAt(blueprint, route, effect, [stop]).length === 0) continue;
+    // The question about a deduplication record's status decides the same.
+    if (markedTooEarly(blueprint, route).some(({ line }) => line === stop.line)) return [];
+    // On a transaction's last write, the answer is about the steps after the transaction.
+    const last = hops.findLast((it) => it.verb === "write" && isOneMessage(it, stop)) ?? stop;
+    const question = { rule: "ask-duplicate-stops", params: { at: placeOf(last) } } as const;
+    return [askFor(last, "onConflict", question, AFTER_DUPLICATE)];
+  }
+  return [];
+}
+
+function lossAt(blueprint: Blueprint, route: Route, effect: Hop, stops: readonly Hop[]): Finding[] {
   const { request = "", hops } = route;
-  for (const stop of stopsThatLose(blueprint, route, effect)) {
+  for (const stop of stops) {
     const next = nextStepTo(effect, stop, hops) ?? effect;
     const params = { request, box: stop.to.name, ...reportedStep(effect), stopsAt: stop.name };
     const finding =
