@@ -14,6 +14,7 @@ import type { TaskIncident } from "../task/incident.ts";
 import { LETTERS } from "../task/option-letters.ts";
 import type { Variant } from "../task/variant.ts";
 import { joinLines, type NumberedLine } from "../text/numbered-line.ts";
+import { answerInEdition } from "./answer-in-edition.ts";
 import { boxSection } from "./box-table.ts";
 import { dataRows } from "./data-rows.ts";
 import { demandsOf } from "./demands.ts";
@@ -38,7 +39,8 @@ export function designRows(
   const ours = showsOurs
     ? calculateOurs(subjectFor(system, task, values, format, edition.number))
     : undefined;
-  const file = showsOurs ? parseDesignFile(task.answer).design : undefined;
+  const answer = showsOurs ? answerInEdition(task, edition) : "";
+  const file = showsOurs ? parseDesignFile(answer).design : undefined;
   const figures = taskFigures(system, amounts, !showsOurs);
 
   const data = dataRows(taskInEdition(task, edition.number), figures);
@@ -96,7 +98,7 @@ export function designRows(
         sourceOf(file?.requests.find(({ name }) => name === id)?.lines ?? []) || "sequenceDiagram",
     })),
     drawingHints: drawingHints(task),
-    jobs: file === undefined ? [] : jobRows(task.answer, file.jobs),
+    jobs: file === undefined ? [] : jobRows(answer, file.jobs),
     questions: questions.filter(({ isAtStep }) => !isAtStep),
     scenarios: Object.values(taskInEdition(task, edition.number).retiredQuestions ?? {}).filter(
       ({ unsupported, at }) => unsupported !== undefined && at === undefined,

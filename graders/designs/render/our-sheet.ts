@@ -5,6 +5,7 @@ import type { Worksheet } from "../sheet/document/parse-worksheet.ts";
 import { type FrontMatter, writeFrontMatter } from "../sheet/document/slots.ts";
 import { modelAnswer } from "../sheet/model-answer.ts";
 import { assumptionValues, type Overrides } from "../task/assumption-values.ts";
+import { answerInEdition } from "./answer-in-edition.ts";
 import { boxSection } from "./box-table.ts";
 
 const BASE_UNITS = {
@@ -31,7 +32,7 @@ export function ourSheetLike(
     `## Data model\n\n~~~text\n${dataModel}\n~~~`,
     `## API\n\n~~~text\n${api}\n~~~`,
     `## Boxes\n\n${boxSection(calculateOurs(subject)).join("\n")}`,
-    ...task.answer
+    ...answerInEdition(system.design ?? task, subject.edition)
       .split(/^(?=## )/m)
       .filter((section) => /^## (?:Requests|Background jobs|Questions)/.test(section)),
   ].join("\n\n");

@@ -43,7 +43,8 @@ export const CANDIDATES: Readonly<Record<string, (step: SilentStep) => Candidate
   copy: () => [plain("nearest")],
   fail: () => [plain("stop")],
   sharedBy: () => [plain("all")],
-  mode: (step) => (step.question.topic === "race" ? safeLogic(step, "update") : [plain("overwrite")]),
+  mode: (step) =>
+    step.question.topic === "race" ? safeLogic(step, "update") : [plain("overwrite")],
   // A consumer is offered `after`. A sender is asked only at an open arrow, which suggests that it does not wait.
   ack: () => [safe("after"), plain("none")],
   spread: () => [safe("dns")],

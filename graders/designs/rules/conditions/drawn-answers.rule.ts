@@ -2,10 +2,13 @@ import { settingPhrase } from "../../sheet/phrases/take-clauses.ts";
 import type { Blueprint } from "../../calculate/blueprint.ts";
 import type { Hop } from "../../design/design.ts";
 import { isRecordOfKeys } from "../../design/retry-keys.ts";
+import { statedMistake } from "../../design/stated-mistakes.ts";
 import { isRowId } from "../../sheet/tables/column-kinds.ts";
 import { columnNamed } from "../../sheet/tables/match-columns.ts";
 import type { Condition, FieldCondition } from "../../task/condition.ts";
 import type { Question } from "../../task/design-parts.ts";
+import { isInForce } from "../../task/editions/editions.ts";
+import { ASKS_LOGIC } from "../../task/editions/task-in-edition.ts";
 import { isHeldTo, type Option } from "../../task/held-options.ts";
 import type { Diagnostic } from "../../text/diagnostic.ts";
 import type { Message } from "../../text/message.ts";
@@ -97,7 +100,24 @@ function checkAnswers(blueprint: Blueprint): Check[] {
     const faults = logicFindings(blueprint, name, question);
     checks.set(id, faults.length === 0 ? drawn : { ...drawn, faults });
   }
+  for (const check of checkStatedMistakes(blueprint))
+    if (checks.get(check.id)?.faults.some(({ isQuestion }) => isQuestion !== true) !== true)
+      checks.set(check.id, check);
   return [...checks.values()];
+}
+
+/** A failed check for each retired question to which the worksheet still states a wrong answer. */
+function checkStatedMistakes({ task, hops, design, edition }: Blueprint): Check[] {
+  if (!isInForce(ASKS_LOGIC, edition)) return [];
+  const checks: Check[] = [];
+  for (const [id, question] of Object.entries(task.retiredQuestions ?? {})) {
+    const mistake = statedMistake(id, question, hops, design.answers);
+    if (mistake === undefined) continue;
+    const { line, ...params } = mistake;
+    const faults = [{ rule: "wrong-answer", params, isGate: true, line } as const];
+    checks.push({ id: `question.${id}`, label: question.ask, weight: 0, faults });
+  }
+  return checks;
 }
 
 function checkDrawnAnswers(blueprint: Blueprint): Check[] {

@@ -1,0 +1,36 @@
+import type { Question } from "../task/design-parts.ts";
+import { LETTERS } from "../task/option-letters.ts";
+import type { Design, Hop } from "./design.ts";
+
+/** A wrong answer to one of the problem's questions, as a worksheet states it. */
+export interface StatedMistake {
+  readonly line: number;
+  /** `celebrity=push` at a step, or the ticked letter. */
+  readonly answer: string;
+  readonly choice: string;
+  readonly consequence: string;
+  readonly isAtStep: boolean;
+}
+
+/** The first wrong answer to a question. What is true of a step after a failure says nothing against the usual steps. */
+export function statedMistake(
+  id: string,
+  { options }: Question,
+  hops: readonly Hop[],
+  answers: Design["answers"],
+): StatedMistake | undefined {
+  const ticked = answers.get(id);
+  for (const [at, { id: value, text: choice, consequence }] of options.entries()) {
+    if (consequence === undefined) continue;
+    const step = hops.find(
+      ({ attributes, branch }) =>
+        value !== undefined && attributes[id] === value && branch !== "rare",
+    );
+    if (step !== undefined)
+      return { line: step.line, answer: `${id}=${value}`, choice, consequence, isAtStep: true };
+    const letter = LETTERS.charAt(at);
+    if (ticked?.letters.includes(letter) === true)
+      return { line: ticked.line, answer: letter, choice, consequence, isAtStep: false };
+  }
+  return undefined;
+}

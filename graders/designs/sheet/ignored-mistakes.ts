@@ -1,0 +1,26 @@
+import type { Design, DesignNote, Hop } from "../design/design.ts";
+import { statedMistake } from "../design/stated-mistakes.ts";
+import type { Assignment } from "../task/assignment.ts";
+import { isInForce } from "../task/editions/editions.ts";
+import { ASKS_LOGIC } from "../task/editions/task-in-edition.ts";
+
+/** Reports the wrong answers to questions that the worksheet's edition neither asks nor holds against a design. */
+export function ignoredMistakes(
+  { system, task, edition }: Assignment,
+  hops: readonly Hop[],
+  answers: Design["answers"],
+): DesignNote[] {
+  const judged = {
+    ...task.questions,
+    ...(isInForce(ASKS_LOGIC, edition) && task.retiredQuestions),
+  };
+  const notes: DesignNote[] = [];
+  for (const [id, question] of Object.entries(system.design?.questions ?? {})) {
+    const mistake = id in judged ? undefined : statedMistake(id, question, hops, answers);
+    if (mistake === undefined) continue;
+    const { line, answer, consequence, isAtStep } = mistake;
+    const written = isAtStep ? answer : `${id}: ${answer}`;
+    notes.push({ line, rule: "wrong-answer-ignored", params: { written, consequence } });
+  }
+  return notes;
+}
