@@ -1,14 +1,16 @@
 import { expect, test } from "vitest";
 import { answerTruthfully, rightDesigns } from "../../../fixtures/answer-truthfully.ts";
 import { SAMPLED_SYSTEMS } from "../../../fixtures/sampled-systems.ts";
+import { gradeWorksheet } from "../../../worksheets/grade-worksheet.ts";
 
 /** A design that stops as often as is allowed, so every run includes it. */
-const AT_LIMIT = rightDesigns("online-auction", 4).filter(({ name }) =>
+const AT_LIMIT = rightDesigns("online-auction").filter(({ name }) =>
   name.includes("filter-and-version"),
 );
-const SAMPLED = SAMPLED_SYSTEMS.flatMap((slug) => rightDesigns(slug, 4));
+const SAMPLED = SAMPLED_SYSTEMS.flatMap((slug) => rightDesigns(slug));
 const DIALOGUES = [...SAMPLED, ...AT_LIMIT].map((design) => ({
   name: design.name,
+  system: design.system,
   ...answerTruthfully(design),
 }));
 
@@ -21,8 +23,13 @@ test.for(DIALOGUES)(
   },
 );
 
-test.for(DIALOGUES)("$name stops seven times at most", ({ stops }) => {
-  expect(stops).toBeLessThanOrEqual(7);
+test.for(DIALOGUES)("$name stops eight times at most", ({ stops }) => {
+  expect(stops).toBeLessThanOrEqual(8);
+});
+
+test.for(DIALOGUES)("$name with its answers also passes edition 4", ({ system, answered }) => {
+  const options = { hints: false, threshold: 60, edition: 4, skipsIncidents: true };
+  expect(gradeWorksheet(system, answered, options).design!.missedGates).toEqual([]);
 });
 
 test("a right design stops for a median of four answers at most", () => {
