@@ -85,7 +85,7 @@ export function boxLines(
   );
   const first =
     budget === undefined && shown.some(({ size }) => size?.isStated === false)
-      ? `Of the boxes that you sized, ${weakest?.box} is the first to overload`
+      ? `Of the boxes with a stated size, ${weakest?.box} is the first to overload`
       : `${weakest?.box} is the first box to overload`;
   const ofBudget =
     budget === undefined

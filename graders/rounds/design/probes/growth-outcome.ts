@@ -17,8 +17,9 @@ export function growthOutcome(
   const providers = boxes.filter(({ kind }) => kind === "external").map(({ name }) => name);
   const times = Number(atPeakTimes.toPrecision(2)).toLocaleString("en");
   const isStated = boxes.find(({ name }) => name === box)?.size?.isStated !== false;
+  // A size in the worksheet may be one that kata has filled in.
   const subject = isStated
-    ? `Of the boxes that you sized, ${box}`
+    ? `Of the boxes with a stated size, ${box}`
     : `${box}, which I sized for you,`;
   const limit = `${subject} reaches its limit first, at ${times} times today's peak traffic`;
   const figure = sentences(
