@@ -195,12 +195,19 @@ test("a hint starts with a nudge, and gets concrete only on request", () => {
   expect(hints()).toContain("Add a step in which a server writes");
 });
 
-test("Scope says what the core requests must do, with their figures", () => {
+test("Scope says what the requests must do, with their figures, and marks the optional ones", () => {
   renderBoard("twitter");
   click("Scope");
   const list = screen.getByText("What it must do", { selector: "summary" }).parentElement!;
   const labels = [...list.querySelectorAll("strong")].map((it) => it.textContent);
-  expect(labels).toEqual(["Post a tweet.", "Read the feed."]);
+  expect(labels).toEqual([
+    "Post a tweet.",
+    "Read the feed.",
+    "Follow somebody (optional).",
+    "Search (optional).",
+    "Upload an image (optional).",
+    "View an image (optional).",
+  ]);
   expect(list.textContent).toContain("100 million followers");
 });
 

@@ -7,7 +7,7 @@ import { usePage } from "../state/page.ts";
 import { useDispatch } from "../state/use-ui.ts";
 import { useWhiteboard } from "../state/whiteboard.ts";
 import { readParts } from "../text/read-parts.ts";
-import { coreRequests, labelOf, taskOf } from "../trace/requests.ts";
+import { labelOf, orderedDiagrams, taskOf } from "../trace/requests.ts";
 import { EstimateField } from "./estimate-field.tsx";
 import { skipBlankEstimates } from "./skip-blank-estimates.ts";
 
@@ -44,12 +44,14 @@ export function ScopeStage(): ReactElement {
         {subject && (
           <details className="scope-requests">
             <summary>What it must do</summary>
-            {coreRequests(whiteboard).map((request) => (
-              <Prose
-                key={request.id}
-                text={`**${labelOf(whiteboard, request)}.** ${taskOf(whiteboard, request) ?? ""}`}
-              />
-            ))}
+            {orderedDiagrams(whiteboard)
+              .filter(({ isJob }) => !isJob)
+              .map((request) => (
+                <Prose
+                  key={request.id}
+                  text={`**${labelOf(whiteboard, request)}${whiteboard.optional.includes(request.id) ? " (optional)" : ""}.** ${taskOf(whiteboard, request) ?? ""}`}
+                />
+              ))}
           </details>
         )}
         {requirements && (
