@@ -25,6 +25,7 @@ export const Essentials = z.strictObject({
   isForCaller: z.boolean().optional(),
   refuses: z.partialRecord(z.enum(INPUT_KINDS), z.string()).optional(),
   mayRepeat: z.boolean().optional(),
+  isOnEveryCall: z.boolean().optional(),
   isCheckedIfWritten: z.boolean().optional(),
   statuses: z.record(z.string().regex(/^[23]\d\d$/, "must be a status"), z.string()).optional(),
 });

@@ -88,6 +88,7 @@ export const Column = z.strictObject({
   holds: Text.optional(),
   essential: z.enum(["here", "anywhere"]).optional(),
   isMoney: z.boolean().optional(),
+  unlessKeyedBy: z.array(Text).min(1).optional(),
   synonyms: z.array(Text).default([]),
   required: z.boolean().default(true),
   since,

@@ -47,6 +47,8 @@ export const API_PARTS: readonly DescribedPart[] = [
       'The kinds of input that it must not take, each with further names to ask about, or `""`: `card` (a card number), `price` (the amount to charge), `whole` (a whole file), `claim` (a claim that the server believes), `stock` (the number left) or `secret`. Example: `{ "price": "fare" }`.',
     mayRepeat:
       "Set it if the call may arrive twice. It must then set a value, or take an idempotency key or a version.",
+    isOnEveryCall:
+      "Set it if the operation can run as part of other calls, as a rate limit does. Any method is then correct, and so is `ANY /v1/*`.",
     isCheckedIfWritten:
       "Set it on an operation that is not required, if a worksheet that has the operation must get it right.",
     statuses:

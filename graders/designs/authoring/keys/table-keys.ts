@@ -42,6 +42,8 @@ export const TABLE_PARTS: readonly DescribedPart[] = [
     essential:
       "Makes a column essential that has `holds` but is not required. With `here`, it must be in this table. With `anywhere`, any table will do that is not another entity's.",
     isMoney: "Set it for an amount of money, which a candidate must not store as a float.",
+    unlessKeyedBy:
+      "Names of other columns. A table whose primary key begins with one of them does not need this column.",
     since: SINCE,
   }),
   part("Lookup", Lookup, {

@@ -87,8 +87,9 @@ export function checkStatus(
   notes: ApiNotes,
 ): DraftFinding[] {
   const { name, successes } = written;
-  // Asking for a signed URL changes nothing.
-  if (isWrite(operation) && isSafe(written) && !written.givesUploadUrl) {
+  // Asking for a signed URL changes nothing, and a rate limit counts reads too.
+  const mayBeRead = written.givesUploadUrl || operation.essentials?.isOnEveryCall === true;
+  if (isWrite(operation) && isSafe(written) && !mayBeRead) {
     const params = { operation: name, label: operation.label, isHttp: written.form === "http" };
     return [{ rule: "operation-writes-by-get", params }];
   }

@@ -25,7 +25,7 @@ describe("the line of an operation", () => {
   });
 
   it("can be corrected in a question about a field", () => {
-    const api = "GET /chats/{id}/messages -> {messages}\nGET /history?from=1 -> {messages}";
+    const api = "GET /chats/{id}/messages -> {messages}\nGET /history -> {messages}";
     const faults = gradeChanged("whatsapp", { api }).design!.checks.flatMap((it) => it.faults);
     const adds = faults.flatMap(({ choices = [] }) => choices.map((choice) => choice.adds));
     expect(adds).toContainEqual(expect.stringMatching(/getMessages: the operation is GET/));

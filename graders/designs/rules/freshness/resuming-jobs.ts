@@ -12,6 +12,7 @@ import { sum } from "../../quantity/score.ts";
 import { isTime, mentions } from "../../sheet/tables/column-kinds.ts";
 import type { Stall } from "../../task/timed-work.ts";
 import { isAction } from "../steps/shapes.ts";
+import { isDatabase } from "../tables/keyed-reads.ts";
 import { tablesOf } from "../tables/stored-tables.ts";
 import { significantPeriods, timerSeconds, ttlSecondsOf } from "./timer-delays.ts";
 
@@ -148,7 +149,9 @@ export function unreadDeadline(
       columns.some((it) => (isTime(it) || mentions(it, DEADLINE)) && !mentions(it, START)),
     );
   if (searches.some(({ name }) => mayTell(name))) return undefined;
-  for (const data of stall.data) {
+  // A column holds no deadline unless a step writes its table. The claim may be a lock in a cache instead.
+  const writes = blueprint.hops.filter((hop) => hop.verb === "write" && isDatabase(hop));
+  for (const data of stall.data.filter((it) => writes.some(({ name }) => name === it))) {
     for (const { name: table, columns } of tablesOf(blueprint, data)) {
       // Without an index, the column may be any other expiry, such as that of a license.
       const column = columns.find((it) => it.isKey && mentions(it, DEADLINE));

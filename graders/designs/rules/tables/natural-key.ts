@@ -1,5 +1,6 @@
 import type { Placement } from "../../design/bound-model.ts";
-import { isTime } from "../../sheet/tables/column-kinds.ts";
+import type { WrittenKey } from "../../design/written-entity.ts";
+import { isTime, mentions } from "../../sheet/tables/column-kinds.ts";
 import { ownId } from "../../sheet/tables/match-columns.ts";
 import type { Column } from "../../task/system.ts";
 import { purposeOf } from "../../text/field-purpose.ts";
@@ -18,7 +19,13 @@ export function hasNaturalKey({ entity, table, roles }: Placement): boolean {
   });
 }
 
-/** Whether a column of the task is an ID that a natural key makes needless. */
+/** Whether a column of the task is an ID that another key makes needless: a natural key, or a recipient in place of a chat. */
 export function isNeedlessId(column: Column, placements: readonly Placement[]): boolean {
-  return placements.some((it) => column === ownId(it.entity) && hasNaturalKey(it));
+  const isReplacement = ({ columns: [name = ""] }: WrittenKey): boolean =>
+    mentions({ name }, column.unlessKeyedBy ?? []);
+  return placements.some(
+    (it) =>
+      (column === ownId(it.entity) && hasNaturalKey(it)) ||
+      uniqueKeys(it.table).some(isReplacement),
+  );
 }

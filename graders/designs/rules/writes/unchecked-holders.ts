@@ -64,6 +64,7 @@ export function uncheckedHolder(
 ): string | undefined {
   const status = stepTableOf(blueprint, write)?.roles.get("status")?.name;
   if (status === undefined || !testsOnlyStatus(blueprint, route, write)) return undefined;
+  if (holdsOn(blueprint, route, write).length === 0) return undefined;
   const takers = (blueprint.task.claims ?? []).flatMap((it) => (it.lasts ? it.takenBy : []));
   const onHold = route.hops.filter(({ name }) => takers.some((it) => it.step === `write ${name}`));
   const isOnStatus = ({ attributes, condition = [] }: Hop): boolean =>

@@ -37,7 +37,14 @@ export function fitOperation(
   };
   return (line) =>
     fitByVerb(line, wanted) ||
-    Math.max(fitByParameter(line, wanted), fitByResource(line, wanted), fitByCue(line, wanted));
+    Math.max(fitByParameter(line, wanted), fitByResource(line, wanted), fitByCue(line, wanted)) ||
+    fitByWildcard(line, wanted);
+}
+
+/** Matches a route that stands for other calls: `ANY /v1/*`, `GET /v1/{path}`. Any other match scores higher. */
+function fitByWildcard({ method, name }: WrittenOperation, { essentials }: Wanted): number {
+  const isWildcard = method === "ANY" || /\/(?:\{(?:path|proxy|route|endpoint)\W*)?$/.test(name);
+  return essentials?.isOnEveryCall === true && method !== undefined && isWildcard ? 1.5 : 0;
 }
 
 /** Matches an optional write by a telltale parameter: `uploadFile(baseVersion)`. Scores as high as a verb match. */

@@ -8,6 +8,8 @@ const METHOD_FIRST = new RegExp(
   String.raw`(?:^|[\s.@[({<"'])(${METHOD})(?:/(?:${METHOD}))?(?:(?:Mapping)?\(["']|[\])}>]?:?(?: (?:[-–—:→]|[-=]>))? ["']?|[\])}>:](?=/)|\](?=\w))(${PATH})(.*)$`,
   "i",
 );
+/** `ANY /v1/*`, a route for every method. */
+const ANY_METHOD = /^\[?(?:ANY|ALL)\]?:? (\/\S*)(.*)$/;
 const BARE_PATH = new RegExp(String.raw`^[[(]?(${METHOD})[\])]?:? ([a-z][\w-]*(?:\?\S*)?)(.*)$`);
 const PATH_FIRST = new RegExp(String.raw`(?:^|\s)(/\S+)[\s:([-]+(${METHOD})\b[)\]]?(.*)$`);
 const STREAM =
@@ -27,12 +29,16 @@ const CLASS_OF_METHOD: Readonly<Record<string, MethodClass>> = {
   PUT: "update",
   PATCH: "update",
   DELETE: "delete",
+  ANY: "create",
 };
 
 /** The operation that a line starts, if any. The line must be free of markup. */
 export function readHead(line: string): OperationHead | undefined {
   const [, method, path = "", rest = ""] = METHOD_FIRST.exec(line) ?? BARE_PATH.exec(line) ?? [];
   if (method !== undefined) return fromPath(method.toUpperCase(), path, rest);
+  const [, route, afterRoute = ""] = ANY_METHOD.exec(line) ?? [];
+  // A final `*` has been removed as markup.
+  if (route !== undefined) return fromPath("ANY", route.replace(/\/$/, "/*"), afterRoute);
   const pathFirst = PATH_FIRST.exec(line);
   if (pathFirst !== null)
     return fromPath(pathFirst[2] ?? "", pathFirst[1] ?? "", pathFirst[3] ?? "");

@@ -1,0 +1,33 @@
+import type { Blueprint } from "../../calculate/blueprint.ts";
+import type { Placement } from "../../design/bound-model.ts";
+import type { WrittenKey } from "../../design/written-entity.ts";
+import { isId } from "../../sheet/tables/column-kinds.ts";
+import { purposeOf } from "../../text/field-purpose.ts";
+import { isSameName } from "../../text/names.ts";
+import { answersTo, findsChildren, type KeyedRead } from "./keyed-reads.ts";
+import { columnsOf, uniqueKeys } from "./unique-keys.ts";
+
+/**
+ * Whether the caller names a row by another unique key than the problem expects, as in `GET /orders/{orderId}/payment`.
+ * The API line must take that key. Without a line, the author's answer decides.
+ */
+export function isByCallersKey(blueprint: Blueprint, read: KeyedRead): boolean {
+  const { keys, pickable } = blueprint.design;
+  const operation = blueprint.task.requests[read.request]?.operation ?? "";
+  const inputs = pickable.operations.get(operation)?.inputs;
+  const isNamed = (placement: Placement, key: WrittenKey): boolean => {
+    const columns = columnsOf(placement.table, key);
+    // A bare `id` does not say which ID it is, and one user has many rows.
+    const ids = columns.filter(({ name }) => purposeOf(name) !== "user");
+    if (ids.length === 0 || !ids.every((it) => isId(it) && !isSameName(it.name, "id")))
+      return false;
+    if (inputs !== undefined)
+      return ids.every(({ name }) => inputs.some((input) => isSameName(input, name)));
+    return answersTo(keys.model, read).some((it) => it.columns.join() === key.columns.join());
+  };
+  return read.placements.some(
+    (it) =>
+      !findsChildren(read.lookup, it.entity) &&
+      uniqueKeys(it.table).some((key) => isNamed(it, key)),
+  );
+}
