@@ -48,8 +48,16 @@ export function checkWrongDesign(
     problem(key, message).map((it) =>
       hasLapsed ? { ...it, fix: WHY_LAPSED, isRemark: true } : it,
     );
-  // An incident that is not vital costs only points.
-  const isMissed = missedGates.includes(fails) || fails.startsWith("incident.");
+  // A formality in the API or the tables costs only points, and so does an incident that is not vital.
+  const isInPart = checks.some(({ id, part }) => id === fails && part !== undefined);
+  const isFormality = isInPart && findings.length > 0 && report.reached;
+  if (isFormality !== (field("costs") === "points")) {
+    const message = isFormality
+      ? 'This design only loses points. Add the line "costs: points".'
+      : 'This design says "costs: points", but it is no formality.';
+    return problem("fails", message).map((it) => ({ ...it, isRemark: isFormality }));
+  }
+  const isMissed = missedGates.includes(fails) || fails.startsWith("incident.") || isFormality;
   if (!isMissed || findings.length === 0) {
     const outcome = report.reached ? "it passes" : "it fails in another way";
     return unmet("fails", `This design should fail the check ${fails}, but ${outcome}.`);

@@ -9,6 +9,7 @@ import { isInForce } from "../../task/editions/editions.ts";
 import { CHALLENGES_DECIDE } from "../../task/editions/task-in-edition.ts";
 import { assignFinding } from "./assign-finding.ts";
 import type { ChallengeVerdict } from "./challenge-verdict.ts";
+import { challengesBehind } from "./hidden-failures.ts";
 
 /* How challenges change the checks, from which the pass and the points follow. */
 
@@ -33,7 +34,10 @@ export function withChallenges(
 ): Check {
   const decides = isInForce(CHALLENGES_DECIDE, calculation.blueprint.edition);
   const faults: Finding[] = [];
-  for (const finding of check.faults) {
+  for (const found of check.faults) {
+    // A formality prevents a pass if it keeps kata from testing a challenge.
+    const isInTheWay = challengesBehind(calculation, check.id, found).length > 0;
+    const finding = isInTheWay ? { ...found, isGate: true } : found;
     const { challenge, isNamed } = assignFinding(calculation, check.id, finding) ?? {};
     // An open question counts too, or else silence would pass where an honest answer fails.
     const canBeSettled = finding.isQuestion !== true || isAsked(finding);

@@ -16,6 +16,9 @@ export const CHALLENGES = {
   "challenge-waits-for-answer": (): Message => ({
     what: "kata runs this once you have answered an earlier question.",
   }),
+  "challenge-waits-for-part": (): Message => ({
+    what: "kata runs this once your API and tables have what it needs.",
+  }),
   "challenge-waits-for-peak": (): Message => ({
     what: "kata runs this once every box carries the ordinary peak.",
   }),

@@ -17,6 +17,7 @@ import { assumedFor } from "./assumed-for.ts";
 import { assignFinding } from "./assign-finding.ts";
 import { coversCheck, MAX_ON_YOUR_WORD, type Overruled } from "./challenge-checks.ts";
 import type { ChallengeVerdict } from "./challenge-verdict.ts";
+import { waitingChallenges } from "./hidden-failures.ts";
 
 /** What the rules have found out about a design. */
 interface Evidence {
@@ -37,9 +38,10 @@ export function judgeChallenges(
   notes: ReadonlyMap<string, ChallengeNotes>,
 ): ChallengeVerdict[] {
   const doubts = doubtsByChallenge(evidence);
+  const waiting = waitingChallenges(evidence.calculation, evidence.checks);
   const verdicts = challengesOf(evidence.calculation.blueprint.task).map((challenge) => {
     const { id, title, skill } = challenge;
-    const outcome = outcomeOf(challenge, evidence, doubts.get(id) ?? []);
+    const outcome = outcomeOf(challenge, evidence, doubts.get(id) ?? [], waiting.get(id));
     return { id, title, skill, ...outcome, ...notes.get(id) };
   });
   // An optional request may be explained instead of drawn. Explaining too many must not cost the pass.
@@ -53,7 +55,12 @@ export function judgeChallenges(
   return verdicts;
 }
 
-function outcomeOf(challenge: Challenge, evidence: Evidence, doubts: Diagnostic[]): Outcome {
+function outcomeOf(
+  challenge: Challenge,
+  evidence: Evidence,
+  doubts: Diagnostic[],
+  waitsFor: Diagnostic | undefined,
+): Outcome {
   const ruling = evidence.overruled.get(`challenge.${challenge.id}`);
   if (ruling === "accept") return { state: "passed", reasons: [] };
   if (ruling === "reject") return { state: "failed", reasons: [{ rule: "rejected-by-ruling" }] };
@@ -63,7 +70,7 @@ function outcomeOf(challenge: Challenge, evidence: Evidence, doubts: Diagnostic[
   if (findings.some(({ isQuestion }) => isQuestion !== true))
     return { state: "failed", reasons: [] };
   if (findings.length > 0) return { state: "needs-answer", reasons: [] };
-  const obstacle = whyNotRun(challenge, evidence);
+  const obstacle = whyNotRun(challenge, evidence) ?? waitsFor;
   if (obstacle !== undefined) return { state: "not-checked", reasons: [obstacle] };
   if (doubts.length > 0) return { state: "on-your-word", reasons: distinctDoubts(doubts) };
   const reasons = missedIncidents(challenge, evidence);

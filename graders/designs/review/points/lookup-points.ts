@@ -19,7 +19,8 @@ export function withLookups<Verdict extends DataModelVerdict>(
   if (own.length === 0) return verdict;
   const failures = own
     .flatMap(({ faults }) => faults)
-    .filter(({ isQuestion }) => isQuestion !== true);
+    // A question that does not prevent a pass costs as much as its worst answer.
+    .filter(({ isQuestion, isGate }) => isQuestion !== true || !isGate);
   // A table or a column that is missing has lost its points already, unless it was optional.
   const unpriced = failures.filter((it) => entityOf(it) !== undefined).length;
   const count = verdict.points > DATA_MODEL_POINTS - 1e-9 ? failures.length : unpriced;

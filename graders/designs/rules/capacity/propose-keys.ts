@@ -2,10 +2,11 @@ import type { Blueprint } from "../../calculate/blueprint.ts";
 import { keyedData } from "../../calculate/shard-key.ts";
 import type { Choice } from "../../design/choice.ts";
 import type { Box } from "../../design/design.ts";
+import { commitTogether } from "../../design/retry-keys.ts";
 import { keyColumns } from "../../sheet/tables/key-columns.ts";
 import type { Message } from "../../text/message.ts";
 import { listText } from "../../text/phrases.ts";
-import type { Finding } from "../check.ts";
+import type { Finding, HiddenFinding } from "../check.ts";
 import { defineMessage } from "../rule.ts";
 
 export const KEY_PROPOSAL_MESSAGES = {
@@ -40,9 +41,33 @@ export function proposeKeys(blueprint: Blueprint, boxes: readonly Box[]): Findin
     for (const other of keys.slice(1)) choices.push(choiceOf(proposal.with(at, other), ""));
   const params = { boxes: boxes.map(({ name }) => name) };
   const { line, name: box } = boxes[0];
+  const mayHide = flawsAcrossShards(blueprint, boxes);
   return [
-    { rule: "ask-partition-keys", params, isGate: true, isQuestion: true, line, box, choices },
+    {
+      rule: "ask-partition-keys",
+      params,
+      isGate: true,
+      isQuestion: true,
+      line,
+      box,
+      choices,
+      mayHide,
+    },
   ];
+}
+
+/** The unique keys and transactions that a partition key of these boxes may split. */
+function flawsAcrossShards({ hops }: Blueprint, boxes: readonly Box[]): HiddenFinding[] {
+  const writes = hops.filter(({ verb, to }) => verb === "write" && boxes.includes(to));
+  const flaws: HiddenFinding[] = [];
+  for (const write of writes) {
+    const place = { check: "crossShard", topic: "schema", line: write.line } as const;
+    if (write.attributes.key !== undefined || write.attributes.guard === "unique")
+      flaws.push({ ...place, rule: "unique-key-across-shards" });
+    if (writes.some((it) => it !== write && commitTogether(it, write, writes)))
+      flaws.push({ ...place, rule: "transaction-across-shards" });
+  }
+  return flaws;
 }
 
 /** The keys that kata can calculate for some data. The primary key comes first, and then the table's other columns. */

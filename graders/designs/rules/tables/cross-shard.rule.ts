@@ -141,5 +141,7 @@ function checkAcrossShards({ blueprint, sizes }: Calculation): Check[] {
 }
 
 function ask(hop: Hop, question: Diagnostic, choices: Choices): Finding {
-  return askFor(hop, "shard", question, choices);
+  const isAboutKey = question.rule === "ask-shard-of-duplicate";
+  const rule = isAboutKey ? "unique-key-across-shards" : "transaction-across-shards";
+  return { ...askFor(hop, "shard", question, choices), mayHide: [{ rule }] };
 }

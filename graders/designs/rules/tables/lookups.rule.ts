@@ -6,6 +6,7 @@ import type { Remark } from "../../text/remark.ts";
 import { askWith } from "../ask.ts";
 import { type Check, type Finding, gate } from "../check.ts";
 import type { Rule, Submission } from "../rule.ts";
+import { isByCallersKey } from "./callers-key.ts";
 import { guessedColumns } from "./column-readings.ts";
 import { askForKey, keyChoices } from "./key-choices.ts";
 import {
@@ -24,6 +25,7 @@ import { LOOKUP_MESSAGES } from "./lookup-messages.ts";
 import { columnFinding, entityFindings, isDenied, spareColumns } from "./missing-data.ts";
 import { hasNaturalKey } from "./natural-key.ts";
 import { oneRowFinding } from "./one-row.ts";
+import { unlessFormality } from "./table-formalities.ts";
 import { acceptsVouching } from "../../task/editions/vouching.ts";
 import { isSameName } from "../../text/names.ts";
 
@@ -60,13 +62,22 @@ function checkLookups({ calculation: { blueprint } }: Submission): Check[] {
   const isBound = ({ lookup }: KeyedRead): boolean =>
     model.entities
       .filter(({ id }) => entityIdsOf(blueprint, lookup).includes(id))
-      .every((entity) => entityFindings(model, entity).length === 0);
+      .flatMap((entity) =>
+        entityFindings(model, entity).map((it) => unlessFormality(blueprint, entity, it)),
+      )
+      .every(({ isGate }) => !isGate);
   const findings = new Map<string, Finding>();
   // One key settles all the requests that look the same data up by the same columns.
   for (const read of reads.filter(isBound)) {
     const id = `${read.lookup.data} ${read.lookup.by.join()}`;
     const finding = findings.get(id) ?? findingOf(blueprint, read, reads);
-    if (finding !== undefined) findings.set(id, finding);
+    if (finding === undefined) continue;
+    // A question about a column is at its table, and must still hold back the challenge of each read.
+    const mayHide = [
+      ...(finding.mayHide ?? []),
+      { rule: "lookup-scans", line: read.hop.line } as const,
+    ];
+    findings.set(id, finding.isQuestion === true ? { ...finding, mayHide } : finding);
   }
   const label = "A key serves each read of a database";
   return [{ id: "lookups", label, weight: 0, part: "dataModel", faults: [...findings.values()] }];
@@ -98,7 +109,7 @@ function findingOf(
   const isByNaturalKey = (it: Placement): boolean =>
     hasNaturalKey(it) && !findsChildren(lookup, it.entity);
   if (placements.some(isByNaturalKey)) return undefined;
-  if (isBelieved(blueprint, read, all)) return undefined;
+  if (isByCallersKey(blueprint, read) || isBelieved(blueprint, read, all)) return undefined;
   const unnamed = unnamedKey(model, read);
   if (unnamed !== undefined) return unnamed;
   const placement = placements.find((it) => hasSought(read, it));

@@ -1,10 +1,10 @@
 import type { Blueprint } from "../../calculate/blueprint.ts";
 import { isBatched } from "../../design/design.ts";
 import type { Entity } from "../../task/system.ts";
-import type { Check } from "../check.ts";
+import type { Check, Finding, HiddenFinding } from "../check.ts";
 import type { Rule, Submission } from "../rule.ts";
 import { COLUMN_QUESTION_MESSAGES } from "./column-questions.ts";
-import { isDatabase } from "./keyed-reads.ts";
+import { entityIdsOf, isDatabase, keyedReads } from "./keyed-reads.ts";
 import { MISSING_DATA_MESSAGES } from "./missing-data-messages.ts";
 import { entityFindings, tableQuestion } from "./missing-data.ts";
 import { LINK_MESSAGES, missingLinks } from "./missing-links.ts";
@@ -13,6 +13,7 @@ import { NARROW_KEY_MESSAGES, narrowKeys } from "./narrow-keys.ts";
 import { TABLE_POINT_MESSAGES } from "./point-messages.ts";
 import { SHORT_KEY_MESSAGES } from "./short-keys.ts";
 import { readsWithoutTable } from "./stored-tables.ts";
+import { unlessFormality } from "./table-formalities.ts";
 import { UNCHECKED_TABLE_MESSAGES, uncheckedTables } from "./unchecked-tables.ts";
 import { UNFIT_TYPE_MESSAGES, unfitTypes } from "./unfit-types.ts";
 
@@ -59,14 +60,19 @@ function checkTables({ calculation: { blueprint } }: Submission): Check[] {
           ? []
           : [tableQuestion(model, entity) ?? finding];
       });
-      // Check keys only after all required columns are matched.
-      return missing.length > 0
-        ? missing
-        : [
-            ...narrowKeys(blueprint, entity),
-            ...missingUniqueness(blueprint, entity),
-            ...missingLinks(model, entity),
-          ];
+      const weigh = (finding: Finding): Finding => unlessFormality(blueprint, entity, finding);
+      const gaps = missing.map(weigh);
+      // Check keys only after the columns that matter are matched.
+      if (gaps.some(({ isGate }) => isGate)) {
+        const mayHide = keyFlawsOf(blueprint, entity);
+        return gaps.map((gap) => (gap.isGate ? { ...gap, mayHide } : gap));
+      }
+      return [
+        ...gaps,
+        ...narrowKeys(blueprint, entity),
+        ...missingUniqueness(blueprint, entity),
+        ...missingLinks(model, entity).map(weigh),
+      ];
     });
   const label = "The tables hold what the requests need";
   return [
@@ -78,6 +84,23 @@ function checkTables({ calculation: { blueprint } }: Submission): Check[] {
       faults: [...findings, ...unfitTypes(blueprint)],
     },
   ];
+}
+
+/** What kata looks for in an entity's keys: reads that no key serves, and duplicates that no key refuses. */
+function keyFlawsOf(blueprint: Blueprint, entity: Entity): HiddenFinding[] {
+  const flaws: HiddenFinding[] = [];
+  for (const { lookup, hop } of keyedReads(blueprint))
+    if (entityIdsOf(blueprint, lookup).includes(entity.id))
+      flaws.push({ rule: "lookup-scans", check: "lookups", line: hop.line });
+  if (entity.isIdentityEnforced === true)
+    flaws.push({ rule: "identity-not-unique", topic: "race" });
+  for (const { verb, name, attributes, line } of blueprint.hops) {
+    if (verb !== "write" || blueprint.data(name).entity !== entity.id) continue;
+    const rule = "no-key-refuses-duplicate";
+    if (attributes.key !== undefined) flaws.push({ rule, topic: "retry", line });
+    if (attributes.guard === "unique") flaws.push({ rule, topic: "race", line });
+  }
+  return flaws;
 }
 
 /** Whether an entity is kept only in stores without tables, such as a cache. A missing table then only costs points. */

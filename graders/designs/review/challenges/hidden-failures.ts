@@ -1,0 +1,53 @@
+import type { Calculation } from "../../calculate/calculation.ts";
+import type { Check, DraftFinding, Finding } from "../../rules/check.ts";
+import { topicOfFinding } from "../../rules/look-up.ts";
+import { challengesOf } from "../../task/default-challenges.ts";
+import type { Diagnostic } from "../../text/diagnostic.ts";
+import { assignFinding } from "./assign-finding.ts";
+
+/** The checks that stop at their first question about a request, and so leave its other steps untested. */
+const STOP_AT_QUESTION: ReadonlySet<string> = new Set(["race", "retry", "crash"]);
+
+/** The challenges whose failures may be hidden, each with what it waits for. */
+export function waitingChallenges(
+  calculation: Calculation,
+  checks: readonly Check[],
+): Map<string, Diagnostic> {
+  const waiting = new Map<string, Diagnostic>();
+  for (const { id, faults } of checks)
+    for (const finding of faults.filter(({ isGate }) => isGate)) {
+      const isOpen = finding.isQuestion === true;
+      const behind = challengesBehind(calculation, id, finding);
+      if (isOpen && STOP_AT_QUESTION.has(id))
+        behind.push(...challengesInRequest(calculation, id, finding));
+      const rule = isOpen ? "challenge-waits-for-answer" : "challenge-waits-for-part";
+      for (const challenge of behind) waiting.set(challenge, { rule });
+    }
+  return waiting;
+}
+
+/** The IDs of the challenges that cover what a finding says it may hide. */
+export function challengesBehind(
+  calculation: Calculation,
+  check: string,
+  { mayHide = [], line, topic }: Finding,
+): string[] {
+  // A hidden finding has no parameters yet, and is assigned by its ID and its place.
+  return mayHide.flatMap((hidden) => {
+    const finding = { line, topic, ...hidden } as DraftFinding;
+    return assignFinding(calculation, hidden.check ?? check, finding)?.challenge.id ?? [];
+  });
+}
+
+/** The IDs of the challenges that cover the findings of a question's check at any step of its request that has an effect. */
+function challengesInRequest(calculation: Calculation, check: string, question: Finding): string[] {
+  const { routes, task } = calculation.blueprint;
+  const names = challengesOf(task).flatMap(({ covers }) => covers.flatMap((it) => it.findings));
+  const named = [...new Set(names)].filter((name) => topicOfFinding(name) === question.topic);
+  const rules = [question.rule, ...named] as Diagnostic["rule"][];
+  const mayHide = routes
+    .filter(({ hops }) => hops.some(({ line }) => line === question.line))
+    .flatMap(({ hops }) => hops.filter(({ verb }) => verb !== "read" && verb !== "pass"))
+    .flatMap(({ line }) => rules.map((rule) => ({ rule, line })));
+  return challengesBehind(calculation, check, { ...question, mayHide });
+}

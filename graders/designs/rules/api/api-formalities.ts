@@ -1,0 +1,92 @@
+import type { Blueprint } from "../../calculate/blueprint.ts";
+import type { Hop } from "../../design/design.ts";
+import { matchByUsualNames } from "../../sheet/api/match-fields.ts";
+import type { ReadApi, ReadOperation } from "../../sheet/api/read-api.ts";
+import type { Signature } from "../../sheet/api/read-signatures.ts";
+import { IDEMPOTENCY_KEY, rolesOf } from "../../sheet/api/roles.ts";
+import { fieldsLookedFor } from "../../task/field-conditions.ts";
+import type { Operation } from "../../task/system.ts";
+import { isSameName } from "../../text/names.ts";
+import type { Finding } from "../check.ts";
+import { checkMaxAge } from "./check-max-age.ts";
+import { checkSafety } from "./check-safety.ts";
+import { checkStatus } from "./check-status.ts";
+
+/**
+ * Lets a missing or misnamed line or field only cost points, unless a step or a challenge relies on it.
+ * A missing line lists what kata could not look for in `mayHide`, and prevents a pass if a challenge covers any of that.
+ */
+export function unlessFormality(
+  blueprint: Blueprint,
+  api: ReadApi,
+  read: ReadOperation,
+  finding: Finding,
+): Finding {
+  const { operation, written, candidates, rivals = [] } = read;
+  switch (finding.rule) {
+    case "ask-operation":
+    case "ask-unshown-operation":
+    case "operation-missing": {
+      // Leaving the question open must not hide a flaw in a line that may be the answer.
+      const lines = [written ?? [], candidates, rivals].flat();
+      const flaws = lines.flatMap((line) => flawsIn(blueprint, api, operation, line));
+      const mayHide = [...dutiesOf(operation), ...flaws].map((rule) => ({ rule }));
+      const isGate = flaws.length > 0 || fieldsLookedFor(blueprint.task, operation.id).length > 0;
+      return { ...finding, isGate, mayHide };
+    }
+    case "ask-operation-input":
+    case "ask-operation-output":
+    case "ask-unshown-field":
+    case "operation-lacks-input":
+    case "operation-lacks-output":
+      if (finding.params.role === IDEMPOTENCY_KEY)
+        return { ...finding, mayHide: [{ rule: "operation-unsafe-to-retry" }] };
+      return { ...finding, isGate: isReliedOn(blueprint, operation, finding.params.role) };
+    case "ask-repeat-effect":
+      return { ...finding, mayHide: [{ rule: "operation-unsafe-to-retry" }] };
+    case "ask-input-value":
+      return { ...finding, mayHide: [{ rule: "operation-takes-too-much" }] };
+    case "ask-operation-status":
+      return { ...finding, mayHide: [{ rule: "operation-harmful-status" }] };
+    default:
+      return finding;
+  }
+}
+
+/** The flaws that the problem tells kata to look for in an operation's line. */
+function dutiesOf({ essentials = {} }: Operation): Finding["rule"][] {
+  const { takes = {}, mayRepeat, refuses, statuses } = essentials;
+  const duties: Finding["rule"][] = [];
+  if (IDEMPOTENCY_KEY in takes || mayRepeat === true) duties.push("operation-unsafe-to-retry");
+  if (refuses !== undefined) duties.push("operation-takes-too-much");
+  if (statuses !== undefined) duties.push("operation-harmful-status");
+  return duties;
+}
+
+function flawsIn(
+  blueprint: Blueprint,
+  api: ReadApi,
+  operation: Operation,
+  line: Signature,
+): Finding["rule"][] {
+  return [
+    ...checkStatus(operation, line, api.notes),
+    ...checkSafety(operation, line, matchByUsualNames(operation, line), api),
+    ...checkMaxAge(blueprint, operation, line),
+  ].map(({ rule }) => rule);
+}
+
+/** Whether a field pages a list, settles a question of the problem, or is an ID or a version that a guard or a key needs. */
+function isReliedOn({ task, routes }: Blueprint, operation: Operation, name: string): boolean {
+  const role = rolesOf(operation).find((it) => it.name === name);
+  if (role === undefined || role.purposes.length > 0) return true;
+  const steps = routes.flatMap((it) => (it.task?.operation === operation.id ? it.hops : []));
+  const named = steps.flatMap(({ attributes }) => attributes.param ?? []);
+  const wanted = [...fieldsLookedFor(task, operation.id), ...named];
+  if (wanted.some((field) => role.synonyms.some((it) => isSameName(it, field)))) return true;
+  const needsField = ({ attributes: { guard = "none", key = "none" } }: Hop): boolean =>
+    name.endsWith(" ID")
+      ? guard !== "none" || key !== "none"
+      : guard === "version" && name.includes("version");
+  return role.side === "takes" && steps.some(needsField);
+}

@@ -1,0 +1,70 @@
+import type { Blueprint } from "../../calculate/blueprint.ts";
+import type { Hop } from "../../design/design.ts";
+import { valuesSetBy, valuesTestedBy } from "../../design/own-values.ts";
+import { isId, isTime, mentions } from "../../sheet/tables/column-kinds.ts";
+import { fieldsLookedFor } from "../../task/field-conditions.ts";
+import type { Column, Entity } from "../../task/system.ts";
+import { isSameName } from "../../text/names.ts";
+import type { Finding } from "../check.ts";
+import { entityIdsOf, keyedReads } from "./keyed-reads.ts";
+
+/** Lets a missing table, column or link only cost points, unless a step or a challenge relies on it. */
+export function unlessFormality(blueprint: Blueprint, entity: Entity, finding: Finding): Finding {
+  return isFormality(blueprint, entity, finding) ? { ...finding, isGate: false } : finding;
+}
+
+function isFormality(blueprint: Blueprint, entity: Entity, finding: Finding): boolean {
+  const steps = blueprint.hops.filter(({ name }) => blueprint.data(name).entity === entity.id);
+  switch (finding.rule) {
+    case "ask-table":
+    case "table-absent":
+      return steps.length === 0 && !isLookedUp(blueprint, entity);
+    case "ask-link":
+    case "link-missing":
+      return !steps.some((hop) => hop.attributes.guard !== undefined);
+    case "ask-table-column":
+    case "column-missing": {
+      const column = entity.columns.find(({ name }) => name === finding.params.role);
+      return (
+        column !== undefined &&
+        !isNeededByProblem(blueprint, entity, column) &&
+        !steps.some((hop) => isNeededByStep(blueprint, hop, column))
+      );
+    }
+    default:
+      return false;
+  }
+}
+
+function isLookedUp(blueprint: Blueprint, { id }: Entity): boolean {
+  return keyedReads(blueprint).some(({ lookup }) => entityIdsOf(blueprint, lookup).includes(id));
+}
+
+/** Whether a column tells rows apart, finds or sorts them for a drawn request, or settles a question of the problem. */
+function isNeededByProblem(blueprint: Blueprint, entity: Entity, column: Column): boolean {
+  if (column.key === "pk" || column.key === "unique") return true;
+  const roles = [...(entity.identity ?? []), ...fieldsLookedFor(blueprint.task, entity.id)];
+  for (const { lookup } of keyedReads(blueprint))
+    if (entityIdsOf(blueprint, lookup).includes(entity.id))
+      roles.push(...lookup.by, lookup.order ?? "");
+  return roles.includes(column.name);
+}
+
+/** Whether a step names a column, is partitioned by it, searches it, or changes it under a guard or a key. */
+function isNeededByStep({ task, routes }: Blueprint, hop: Hop, column: Column): boolean {
+  const { state, guard, key, mode, column: named = "" } = hop.attributes;
+  const values = [...valuesSetBy(hop), ...valuesTestedBy(hop)];
+  const used = [named, ...values.map((it) => it.column), ...hop.to.shardKey.split(/\W+/)];
+  const names = [column.name, ...column.synonyms];
+  if (used.some((name) => names.some((it) => isSameName(it, name)))) return true;
+  if (column.name === "status") return state !== undefined || guard === "state";
+  if (isId(column)) return false;
+  const ranges = (task.rangeReads ?? []).filter(({ data }) => data.includes(hop.name));
+  const isInRange = ({ by }: { by: string }): boolean =>
+    by === "time"
+      ? isTime({ name: column.name, type: column.type })
+      : mentions(column, ["location"]);
+  if (ranges.some(isInRange)) return true;
+  const isContested = routes.some((route) => route.task?.contested.includes(hop.name));
+  return isContested || mode === "add" || (column.isMoney === true && (guard ?? key) !== undefined);
+}
