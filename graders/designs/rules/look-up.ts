@@ -29,6 +29,11 @@ export function topicOfCheck(check: string): Topic | undefined {
   return rules.find(({ checks = {} }) => family in checks)?.topic;
 }
 
+/** Whether a finding belongs to the rule that makes a check. */
+export function isFindingOf(check: string, id: string): boolean {
+  return rules.some(({ checks = {}, messages }) => check in checks && id in messages);
+}
+
 /** The topic of the rule that has a finding. */
 export function topicOfFinding(id: string): Topic | undefined {
   return rules.find(({ messages }) => id in messages)?.topic;

@@ -1,6 +1,6 @@
 import type { Calculation } from "../../calculate/calculation.ts";
 import type { Check, DraftFinding, Finding } from "../../rules/check.ts";
-import { topicOfFinding } from "../../rules/look-up.ts";
+import { isFindingOf } from "../../rules/look-up.ts";
 import { challengesOf } from "../../task/default-challenges.ts";
 import type { Diagnostic } from "../../text/diagnostic.ts";
 import { assignFinding } from "./assign-finding.ts";
@@ -43,7 +43,7 @@ export function challengesBehind(
 function challengesInRequest(calculation: Calculation, check: string, question: Finding): string[] {
   const { routes, task } = calculation.blueprint;
   const names = challengesOf(task).flatMap(({ covers }) => covers.flatMap((it) => it.findings));
-  const named = [...new Set(names)].filter((name) => topicOfFinding(name) === question.topic);
+  const named = [...new Set(names)].filter((name) => isFindingOf(check, name));
   const rules = [question.rule, ...named] as Diagnostic["rule"][];
   const mayHide = routes
     .filter(({ hops }) => hops.some(({ line }) => line === question.line))

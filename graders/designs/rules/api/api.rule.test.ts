@@ -144,9 +144,16 @@ describe("on a whole sheet", () => {
   );
 
   test("a refused operation prevents a pass, and costs the design nothing", () => {
-    const { reached, design } = gradeChanged("twitter", { api: banana });
+    const api = banana.replace("{banana, kiwi}", "{text, authorId}");
+    const { reached, design } = gradeChanged("twitter", { api });
     expect(reached).toBe(false);
     expect(design).toMatchObject({ missedGates: ["api.postTweet"], credit: 1 });
+    expect(design?.questions).toMatchObject([{ rule: "ask-whose-id" }]);
+  });
+
+  test("a misnamed field that nothing relies on is asked about, and prevents no pass", () => {
+    const { reached, design } = gradeChanged("twitter", { api: banana });
+    expect(reached).toBe(true);
     expect(design?.questions).toMatchObject([{ rule: "ask-operation-input" }]);
   });
 
