@@ -23,6 +23,7 @@ export { add, sum } from "./quantity/score.ts";
 export { amountsOf } from "./task/amounts.ts";
 export { assumptionValues, type Overrides } from "./task/assumption-values.ts";
 export { type AttributeName, ATTRIBUTES } from "./task/attributes.ts";
+export { askAgain } from "./review/agenda/ask-again.ts";
 export { attributeOf, SOMETHING_ELSE } from "./task/further-attributes.ts";
 export { BOX_KINDS, type BoxKind, CAPACITIES, INTERNET_MS, PRICES } from "./task/capacities.ts";
 export type { DesignTask } from "./task/design-parts.ts";

@@ -1,6 +1,7 @@
 import type { ReactElement, ReactNode } from "react";
 import { flushSync } from "react-dom";
 import {
+  askAgain,
   findBox,
   isAboutSize,
   messageOf,
@@ -203,6 +204,8 @@ function usePrompt(item: OpenItem, { diagram, marks, edit }: StepEditing): Promp
       if (part) return { ...words, form: <WrittenPart part={part} /> };
       if (finding?.rule === "wrong-answer" && !finding.params.isAtStep)
         return { ...words, form: <TickedQuestion id={finding.check.replace("question.", "")} /> };
+      const question = run?.calculation && askAgain(run.calculation.blueprint, sheet.text, item);
+      if (question) return { ...words, form: <QuestionChoices question={question} /> };
       if (box && finding && (isAboutSize(finding) || finding.check === "shardKeys"))
         return { ...words, form: <SizeForm key={box.name} box={box} /> };
       if (run?.calculation && missingColumn(run.calculation.blueprint, item)?.isRequired)

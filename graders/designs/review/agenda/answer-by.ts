@@ -17,10 +17,14 @@ const SETTINGS = new Set([
   "ask-what-spreads",
 ]);
 
-export function answerBy(task: DesignTask, { rule, choices }: OpenQuestion): AnswerBy {
+/** The attributes that say what the user's code does. Unless kata has shown a break, one pick answers them. */
+const LOGIC = new Set(["onConflict", "state", "mode"]);
+
+export function answerBy(task: DesignTask, { rule, choices, assumes }: OpenQuestion): AnswerBy {
   if (SETTINGS.has(rule)) return "setting";
   const [name = "", value] = choices[0]?.answer.split("=") ?? [];
   if (value === undefined || name === "column" || name === "param") return "reading";
+  if (LOGIC.has(name) && assumes === undefined) return "setting";
   const attribute = attributeOf(task, name);
   if (attribute === STEP_PICK || attribute === STAND_IN) return "newStep";
   const hasPhrase = PHRASES.some(({ pairs }) => pairs.some(([stated]) => stated === name));

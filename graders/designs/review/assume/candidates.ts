@@ -15,7 +15,10 @@ import { purposeOf } from "../../text/field-purpose.ts";
 import { isSameName, nameWords } from "../../text/names.ts";
 
 /** A value to try for an attribute that a step does not state. */
-export type Candidate = Pick<Assumption, "value" | "how">;
+export interface Candidate extends Pick<Assumption, "value" | "how"> {
+  /** Whether the question keeps quiet about what this value breaks, which would give away the other answer. */
+  readonly hidesBreak?: boolean;
+}
 
 /** A step that a rule asks about. */
 export interface SilentStep {
@@ -182,5 +185,7 @@ function likelyStates(step: SilentStep): Candidate[] {
   const isFirst = route.task !== undefined && !earlierSteps(step).includes(stepOf(hop));
   const later = isFirst ? blueprint.hops : route.hops.slice(route.hops.indexOf(hop));
   const isCompleted = later.some((it) => stepOf(it) === stepOf(hop) && it.line !== hop.line);
-  return isCompleted ? [...safeLogic(step, "pending"), plain("done")] : [plain("done")];
+  if (!isCompleted) return [plain("done")];
+  const pending = safeLogic(step, "pending");
+  return [...pending, { ...plain("done"), hidesBreak: pending.length === 0 }];
 }

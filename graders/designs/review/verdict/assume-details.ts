@@ -61,7 +61,8 @@ export function assumeDetails(
       refuted.add(`${guess.key}=${guess.value}`);
       const retry = (wider: Guess): CheckedFinding[] =>
         objectionsIn(trialWith([wider]), current, [wider], true);
-      if (isPlain) attacks.set(guess.key, attacksOf(guess, objections, retry));
+      if (isPlain && guess.hidesBreak !== true)
+        attacks.set(guess.key, attacksOf(guess, objections, retry));
     }
     // Some rules wait until every request works. Before that, a plain value only seems to break nothing.
     if (isPlain && !current.run.isComputed()) break;

@@ -44,8 +44,12 @@ test("a status that edition 4 assumes is asked about in edition 5", () => {
       { edition, skipsIncidents: true },
     ).design!;
   expect(judge(4).assumptions).toContainEqual(expect.objectContaining({ value: "pending" }));
-  const answers = judge(5).questions.flatMap(({ choices }) => choices.map((it) => it.answer));
-  expect(answers).toContain("state=pending");
+  const { questions } = judge(5);
+  const asked = questions.find(({ choices }) =>
+    choices.some((it) => it.answer === "state=pending"),
+  );
+  expect(asked).toMatchObject({ rule: "ask-attribute" });
+  expect(asked).not.toHaveProperty("assumes");
 });
 
 test.for([

@@ -1,4 +1,5 @@
 import { type OpenQuestion, withEdits } from "../../../designs/design/open-question.ts";
+import { askAgain } from "../../../designs/review/agenda/ask-again.ts";
 import type { OpenItem } from "../../../designs/review/agenda/open-items.ts";
 import { tickAnswer } from "../../../designs/sheet/edit/tick-answer.ts";
 import { LETTERS } from "../../../designs/task/option-letters.ts";
@@ -13,15 +14,16 @@ interface ItemOption {
 /** The readings of the candidate's own names, or the values of a setting. A fix to a step is typed, so it has no options. */
 export function itemOptions({ design: { text, blueprint }, item }: OpenEntry): ItemOption[] {
   const id = tickedQuestionId(item);
+  const { questions, retiredQuestions } = blueprint.task;
   if (id !== undefined)
-    return (blueprint.task.questions[id]?.options ?? []).map((option, at) => ({
+    return ((questions[id] ?? retiredQuestions?.[id])?.options ?? []).map((option, at) => ({
       text: option.text,
       choose: () => tickAnswer(text, id, LETTERS.charAt(at)),
     }));
   const isTyped =
     item?.kind === "choose" &&
     (["phrase", "newStep"].includes(item.answerBy) || item.says.rule === "ask-partition-keys");
-  const question = isTyped ? undefined : questionIn(item);
+  const question = isTyped ? undefined : (questionIn(item) ?? askAgain(blueprint, text, item));
   return (question?.choices ?? []).map(({ answer, meaning, edits }) => ({
     text:
       question?.kind === "rule"

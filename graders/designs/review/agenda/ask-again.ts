@@ -1,0 +1,37 @@
+import type { Blueprint } from "../../calculate/blueprint.ts";
+import type { OpenQuestion } from "../../design/open-question.ts";
+import { placeOf } from "../../rules/ask.ts";
+import { withAttribute } from "../../sheet/drawing/step-label.ts";
+import { logicChoices } from "../../task/logic-question.ts";
+import type { OpenItem } from "./open-items.ts";
+
+/** The question behind a wrong answer that a step stores. No phrase can replace such an answer, so it is picked again. */
+export function askAgain(
+  { task, hops }: Blueprint,
+  sheet: string,
+  item: OpenItem | undefined,
+): OpenQuestion | undefined {
+  const [finding] = item?.findings ?? [];
+  if (finding?.rule !== "wrong-answer") return undefined;
+  const id = finding.check.replace("question.", "");
+  const step = hops.find((it) => it.line === finding.line && id in it.attributes);
+  const logic = task.logic?.[id];
+  const question = logic ?? task.retiredQuestions?.[id];
+  if (step === undefined || question === undefined) return undefined;
+  const { line, part } = step;
+  const written = sheet.split(/\r\n|\r|\n/)[line - 1] ?? "";
+  const answers = logic
+    ? Object.entries(logicChoices(logic))
+    : question.options.map((it) => [it.id ?? "", it.text] as const);
+  return {
+    rule: "ask-task-question",
+    params: { at: placeOf(step), question: question.ask },
+    kind: "rule",
+    lines: [line],
+    choices: answers.map(([value, meaning]) => ({
+      answer: `${id}=${value}`,
+      meaning,
+      edits: [{ line, text: withAttribute(written, part, id, value) }],
+    })),
+  };
+}
