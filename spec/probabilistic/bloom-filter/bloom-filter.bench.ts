@@ -47,11 +47,12 @@ export const bench = defineBench<typeof Stub>("bloom-filter", {
       id: "memory",
       rule: 9,
       what: "per key, at p = 0.01",
-      elements: ITEMS / 2,
+      // Compiled code adds up to 18 KB to a reading, which must stay small beside the filters.
+      elements: 40 * 5_000,
       // 30% above the 9.585 bits, or 1.2 bytes, per key that the formula gives.
       maxBytes: 1.56,
       fill: ({ BloomFilter }) =>
-        Array.from({ length: 10 }, () => {
+        Array.from({ length: 40 }, () => {
           const each = new BloomFilter(sized(5_000));
           for (let i = 0; i < 5_000; i += 1) each.add(keys[i]!);
           return each;
