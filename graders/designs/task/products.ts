@@ -5,6 +5,7 @@ import type { BoxKind } from "./capacities.ts";
 /** A known property of a product. If a product does not list it, rules ask the user instead of assuming it false. */
 type ProductFact =
   | "nearestKind" // kata has no figures for the product, and takes those of the most similar kind
+  | "ambiguousName" // its name is also that of something of another kind
   | "globalUniqueIndex" // keeps a key unique across shards
   | "noGlobalUniqueIndex" // checks a unique key only within one shard
   | "globalTransactions" // commits across shards
@@ -84,9 +85,10 @@ const ROWS: readonly (readonly [BoxKind, names: string, ...ProductFact[]])[] = [
   ["vector", "pinecone, pgvector, milvus, weaviate, qdrant, chroma, chromadb, faiss, scann, annoy"],
   [
     "warehouse",
-    `click house, druid, pinot, hive, big query, snowflake, redshift, athena, synapse, teradata,
+    `click house, druid, pinot, hive, big query, redshift, athena, synapse, teradata,
     vertica, doris, starrocks, warehouse, olap`,
   ],
+  ["warehouse", "snowflake", "ambiguousName"],
   ["object", "s3, s3 express, gcs, r2, hdfs, minio, ceph"],
   [
     "object",
@@ -102,7 +104,8 @@ const ROWS: readonly (readonly [BoxKind, names: string, ...ProductFact[]])[] = [
   ["service", "durable functions, camunda, restate", "nearestKind", "workflowEngine"],
   ["bus", "nats, redis pub sub, redis pubsub, valkey pub sub, valkey pubsub"],
   ["bus", "mqtt, mosquitto, aeron", "nearestKind"],
-  ["external", "fcm, apns, ses, firebase, stripe, pay pal, adyen, send grid, twilio"],
+  ["external", "fcm, apns, ses, stripe, pay pal, adyen, send grid, twilio"],
+  ["external", "firebase", "ambiguousName"],
   [
     "external",
     `auth0, okta, cognito, mailgun, mailchimp, postmark, vonage, braintree, plaid, visa, mastercard,

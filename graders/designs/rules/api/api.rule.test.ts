@@ -96,7 +96,7 @@ describe("no field plays two roles", () => {
 
 test("after 'none of these' comes the fault, and a field that is added later is asked about", () => {
   const api = answered("twitter", "GET /feed?mood= -> {tweets}", ["none of these"], "getNewsfeed");
-  expect(api).toMatch(/\n\/\/ getNewsfeed: the cursor is not mood$/);
+  expect(api).toMatch(/\n\/\/ getNewsfeed: the cursor is missing \(ruled out: mood\)$/);
   expect(objectionsTo("twitter", api, "getNewsfeed")).toEqual(["operation-returns-everything"]);
   const changed = api.replace("mood=", "mood=&mark=");
   expect(offeredFor("twitter", changed, "getNewsfeed")).toEqual([

@@ -12,11 +12,12 @@ export function checkSafety(
   operation: Operation,
   line: Signature,
   matches: readonly FieldMatch[],
-  { notes, people }: ReadApi,
+  api: ReadApi,
 ): DraftFinding[] {
+  const { notes, people } = api;
   return [
     ...checkCaller(operation, line, matches, notes, people),
-    ...checkInputs(operation, line, matches, notes),
+    ...checkInputs(operation, line, matches, api),
     ...checkRepeats(operation, line, matches, notes),
   ];
 }

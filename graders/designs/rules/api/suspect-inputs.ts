@@ -9,6 +9,8 @@ export interface InputPattern {
   readonly likely?: RegExp;
   /** Ambiguous names, which the candidate is asked about. */
   readonly possible: RegExp;
+  /** Names that could mean either answer, asked about from the fifth edition on. Plurals count: `room` is no number. */
+  readonly vague?: RegExp;
   /** Names that say that the field is harmless. */
   readonly harmless?: RegExp;
   /** Words in the operation's name or inputs that make a `possible` match harmless. */
@@ -71,6 +73,8 @@ export const INPUT_PATTERNS: Readonly<Record<InputKind, InputPattern>> = {
   stock: inputPattern(
     {
       possible: /\b(?:available|availability|remaining|left|free|vacant|unsold)\b/,
+      vague:
+        /^(?:num |number of )?(?:rooms|seats|units)$|^(?:room |new )?(?:count|quantity|qty|inventory|stock)$/,
       wrong: { id: "number-left", text: "the number that is left, which replaces our own count" },
     },
     { id: "sellable-total", text: "the total that we may sell, from which we subtract our sales" },

@@ -1,6 +1,8 @@
 import type { Route } from "../../calculate/blueprint.ts";
 import { type Hop, isLocal, isOneMessage, stepsBefore } from "../../design/design.ts";
+import { goesOn } from "../../design/retry-keys.ts";
 import { hasOneOwner } from "../../design/routes.ts";
+import { nameWords } from "../../text/names.ts";
 import { ask } from "../ask.ts";
 import { type Finding, gate } from "../check.ts";
 import { routeTo } from "./owners.ts";
@@ -28,7 +30,7 @@ export function raceAt(write: Hop, { request, hops }: Route, rival?: string): Fi
     ({ verb, name, to, attributes }) =>
       verb === "read" && name === write.name && to === write.to && attributes.guard === "version",
   );
-  const implied = isVersioned ? "version" : undefined;
+  const implied = isVersioned ? "version" : lockAmong(earlier);
   const { guard = isLocked ? "lock" : implied } = guarded.attributes;
   if (guard === undefined) return ask(guarded, "guard");
   if (isLocked) return undefined;
@@ -41,6 +43,20 @@ export function raceAt(write: Hop, { request, hops }: Route, rival?: string): Fi
     return gate({ rule: "several-owners", params: { ...race, box: write.from.name } }, write);
   const weak = WEAK_GUARDS.find((it) => it === guard);
   return weak && gate({ rule: "lost-update", params: { ...race, guard: weak } }, guarded);
+}
+
+/** `lock`, if one of these steps takes a lock by a write that only one request can win, and none releases that lock. */
+function lockAmong(steps: readonly Hop[]): "lock" | undefined {
+  const last = steps.findLast(
+    (hop) =>
+      hop.verb === "write" &&
+      hop.branch === "always" &&
+      !isLocal(hop) &&
+      nameWords(hop.ownName ?? hop.name).some((word) => word === "lock" || word === "mutex"),
+  );
+  if (last === undefined || last.isDelete === true || last.isHandOff || goesOn(last))
+    return undefined;
+  return isGuarded(last) ? "lock" : undefined;
 }
 
 /** The write whose guard decides a race. An unguarded insert defers to the update in the same transaction. */

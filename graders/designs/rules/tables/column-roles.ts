@@ -1,6 +1,13 @@
+import type { Placement } from "../../design/bound-model.ts";
+import type { WrittenColumn } from "../../design/written-entity.ts";
+import { isRowId, isTime } from "../../sheet/tables/column-kinds.ts";
+import { mayHoldSeveral, ownId } from "../../sheet/tables/match-columns.ts";
 import type { Column, Entity } from "../../task/system.ts";
 import { purposeOf } from "../../text/field-purpose.ts";
 import { isSameName } from "../../text/names.ts";
+import { mayStandFor, valueKindOf } from "../../text/value-kind.ts";
+
+const CREATION = /^(?:created|placed|requested|inserted)/i;
 
 /**
  * Whether a column's name says that it holds something else than what is asked for.
@@ -15,6 +22,35 @@ export function hasOtherRole(
   if (wanted.some((it) => isSameName(it, name) || named.some((ours) => ours.name === it)))
     return false;
   return named.length > 0 || purposeOf(name) === "user" || purposeOf(name) === "key";
+}
+
+/** Whether to offer a column for a role: its kind of value fits, and it is not named after another role that it plays. */
+export function mayPlay(
+  { entity, table, roles }: Placement,
+  column: WrittenColumn,
+  role: Column,
+): boolean {
+  if (mayHoldSeveral(column)) return true;
+  const primary = table.columns.filter(({ isPrimary }) => isPrimary);
+  if (role === ownId(entity) && column.isPrimary && primary.length === 1) return true;
+  // A row's ID may be its position, and as one part of a key, `id` may be the ID of its parent.
+  if (isRowId(entity, table, column))
+    return (
+      valueKindOf(role.name) === "sequence" ||
+      (column.name === "id" && primary.length > 1) ||
+      role === ownId(entity)
+    );
+  if (valueKindOf(column.name) === "key") return role === ownId(entity) && column.isUnique;
+  const playsOtherRole = [...roles].some(
+    ([name, it]) => it === column && isSameName(name, it.name),
+  );
+  if (playsOtherRole || (isTime(column) && CREATION.test(column.name) && !isOrdered(role)))
+    return false;
+  return mayStandFor(column.name, role.name);
+}
+
+function isOrdered(role: Column): boolean {
+  return isTime(role) || valueKindOf(role.name) === "sequence";
 }
 
 function isCalled({ name, synonyms }: Column, written: string): boolean {

@@ -6,6 +6,7 @@ import { placeCopy } from "../../sheet/tables/bind-model.ts";
 import { nameFit } from "../../sheet/tables/match-entities.ts";
 import { adding } from "../../sheet/tables/table-text.ts";
 import { inEveryFace, type Message } from "../../text/message.ts";
+import { mayStandFor } from "../../text/value-kind.ts";
 import type { Finding } from "../check.ts";
 import { defineMessage } from "../rule.ts";
 import { furtherColumns, type KeyedRead, usedLength } from "./keyed-reads.ts";
@@ -96,7 +97,9 @@ export function sortKeyChoices(
 ): Choice[] {
   const { table } = placement;
   const parent = table.keys.find(({ kind }) => kind === "primary")?.columns ?? [];
-  const wider = likelyColumns(placement, (name) => !parent.includes(name)).map((name) => {
+  const mayTellApart = (name: string): boolean =>
+    !parent.includes(name) && (mayStandFor(name, "sequence") || mayStandFor(name, "id"));
+  const wider = likelyColumns(placement, mayTellApart).map((name) => {
     const columns = [...parent, name];
     const answer = `The primary key is (${columns.join(", ")})`;
     return adding(model, table, ANSWER_LINES.primaryKey(table.name, columns), answer);

@@ -16,10 +16,12 @@ import type { Column, Entity } from "../../task/system.ts";
 import type { Diagnostic } from "../../text/diagnostic.ts";
 import { inNotation } from "../../text/message.ts";
 import { isSameName } from "../../text/names.ts";
+import { mayStandFor } from "../../text/value-kind.ts";
 import { plainWords } from "../../text/words.ts";
 import { askWith } from "../ask.ts";
 import type { Finding } from "../check.ts";
 import { guessedColumns, rolesByName } from "./column-readings.ts";
+import { mayPlay } from "./column-roles.ts";
 import { isNeedlessId } from "./natural-key.ts";
 import { isElsewhere, isKeySketch, isTableUnseen } from "./unseen-data.ts";
 
@@ -96,18 +98,23 @@ export function columnFinding(
   const described = `${holds} (${role})`;
   const choice = (home: WrittenEntity, name: string, answer: string): Choice =>
     adding(model, home, ANSWER_LINES.column(home.name, name, described), answer);
-  const elsewhere = (column.essential === "anywhere" ? sideTables(model) : []).flatMap((side) =>
+  const beside = (column.essential === "anywhere" ? sideTables(model) : []).flatMap((side) =>
     side.columns
       .filter((it) => !it.isKey && !isId(it) && !isTime(it))
-      .map(({ name }) => choice(side, name, `The column ${name} of ${side.name}`)),
+      .map(({ name }) => ({ side, name })),
   );
   const choices = [
-    ...spare.map(({ name }) => choice(table, name, name)),
-    ...elsewhere.slice(0, MAX_CHOICES),
+    ...spare
+      .filter((it) => mayPlay(placement, it, column))
+      .map(({ name }) => choice(table, name, name)),
+    ...beside
+      .filter(({ side, name }) => side.name !== "outbox" && mayStandFor(name, role))
+      .slice(0, MAX_CHOICES)
+      .map(({ side, name }) => choice(side, name, `The column ${name} of ${side.name}`)),
   ];
   if (isDenied(model, placement, role))
     return failure({ rule: "column-missing", params }, table.line);
-  if (choices.length === 0 && !mayBeElsewhere(model, placement, column)) {
+  if (spare.length + beside.length === 0 && !mayBeElsewhere(model, placement, column)) {
     const readings = rolesByName(placement, model.holdings);
     return failure({ rule: "column-missing", params: { ...params, readings } }, table.line);
   }

@@ -5,6 +5,7 @@ import { isId, isRowId, isTime, mentions, namesFor } from "../../sheet/tables/co
 import { adding } from "../../sheet/tables/table-text.ts";
 import type { Entity } from "../../task/system.ts";
 import { inEveryFace, type Message } from "../../text/message.ts";
+import { mayStandFor } from "../../text/value-kind.ts";
 import { askWith } from "../ask.ts";
 import type { Finding } from "../check.ts";
 import { defineMessage } from "../rule.ts";
@@ -46,16 +47,19 @@ export function missingLinks(model: BoundModel, entity: Entity): Finding[] {
   if (answer?.isDenied === false || answer?.isElsewhere === true) return [];
   const params = { data: dataWords(entity), other: dataWords(to.entity) };
   const role = `the link between ${params.data} and ${params.other} (${ROLE})`;
-  const choices = [from, to].flatMap((it) =>
+  const spare = [from, to].flatMap((it) =>
     spareColumns(model, it)
       .filter((column) => !isTime(column) && ![...it.roles.values()].includes(column))
-      .map(({ name }) => {
-        const line = ANSWER_LINES.column(it.table.name, name, role);
-        return adding(model, it.table, line, `The column ${name} of ${it.table.name}`);
-      }),
+      .map(({ name }) => ({ table: it.table, name })),
   );
+  const choices = spare
+    .filter(({ name }) => mayStandFor(name, "id"))
+    .map(({ table, name }) => {
+      const line = ANSWER_LINES.column(table.name, name, role);
+      return adding(model, table, line, `The column ${name} of ${table.name}`);
+    });
   const { name, line } = from.table;
-  if (answer !== undefined || choices.length === 0)
+  if (answer !== undefined || spare.length === 0)
     return [failure({ rule: "link-missing", params }, line)];
   const none = adding(model, from.table, ANSWER_LINES.noColumn(name, role), "Nothing does");
   const other = adding(model, from.table, ANSWER_LINES.otherPlace(name, role), OTHER_PLACE);

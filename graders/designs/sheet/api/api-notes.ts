@@ -9,6 +9,8 @@ const MAX_CHOICES = 12;
 export const ELSEWHERE = "elsewhere";
 /** The stored answer that a design lacks a field or an operation, if there were no names to choose from. */
 export const MISSING = "missing";
+/** The stored answer "none of these", with the names that were offered. */
+const NONE_OF = /^missing \(ruled out: (.+)\)$/;
 
 /** One of the fixed answers to a question about an operation. */
 export interface ApiAnswer {
@@ -29,8 +31,8 @@ interface Note {
 }
 
 /**
- * The user's answers about their API, stored as comments at its end. A denial ("is not a or b") lists the names that
- * were offered, so kata asks again if the user adds another field or operation.
+ * The user's answers about their API, stored as comments at its end. A denial ("is not a or b", or `NONE_OF`) lists
+ * the names that were offered, so kata asks again if the user adds another field or operation.
  */
 export class ApiNotes {
   readonly #notes: Note[] = [];
@@ -42,12 +44,14 @@ export class ApiNotes {
     for (const line of lines) {
       const [, operation, subject = "", not, answer = ""] = API_NOTE.exec(line.text) ?? [];
       if (operation === undefined) continue;
+      const said = answer.replace(/`|\.\s*$/g, "").trim();
+      const ruledOut = NONE_OF.exec(said)?.[1]?.replaceAll(", ", " or ");
       this.#notes.push({
         line: line.line,
         operation: operation.trim().toLowerCase(),
         subject: subject.toLowerCase(),
-        isDenial: not !== undefined,
-        answer: answer.replace(/`|\.\s*$/g, "").trim(),
+        isDenial: (not ?? ruledOut) !== undefined,
+        answer: ruledOut ?? said,
       });
     }
   }
@@ -127,7 +131,11 @@ export class ApiNotes {
       { id: ELSEWHERE, text: ELSEWHERE, meaning: meanings.elsewhere },
       names.length === 0
         ? { id: MISSING, text: "nowhere", meaning: meanings.none }
-        : { id: `not ${names.join(" or ")}`, text: "none of these", meaning: meanings.none },
+        : {
+            id: `${MISSING} (ruled out: ${names.join(", ")})`,
+            text: "none of these",
+            meaning: meanings.none,
+          },
     ];
     return answers.map((it) => this.choice(operation, subject, it));
   }

@@ -1,6 +1,8 @@
+import { isLookalike, purposeOf } from "../../text/field-purpose.ts";
 import { lastWord, nameWords } from "../../text/names.ts";
+import { mayStandFor } from "../../text/value-kind.ts";
 import type { Field } from "./read-fields.ts";
-import { namesOf, type Role } from "./roles.ts";
+import { CURSOR, namesOf, PAGE_SIZE, type Role } from "./roles.ts";
 
 /** Common last words of field names, as in `payment_status`. Their meaning is clear, so kata never guesses or asks that they fill another role. */
 const EVERYDAY = namesOf(
@@ -20,6 +22,7 @@ export function isPlausible(role: Role, field: Field): boolean {
   if (role.purposes.length > 0 && CONTENT.includes(last)) return false;
   if (role.purposes.includes("key") && LONG_LIVED_ID.test(nameWords(field.name).join(" ")))
     return false;
+  if (role.purposes.length > 0 && !mayServeAs(role.name, field.name)) return false;
   if (role.purposes.length === 0) {
     const isIdInput = role.side === "takes" && role.synonyms.includes("id");
     if (isIdInput && NO_ID.includes(last)) return false;
@@ -29,6 +32,15 @@ export function isPlausible(role: Role, field: Field): boolean {
   const mayBeId =
     role.purposes.length > 0 || role.synonyms.includes("id") || role.synonyms.includes("user id");
   return last !== "id" || mayBeId;
+}
+
+/** Whether a field could be a cursor, a page size or an idempotency key. */
+export function mayServeAs(role: string, field: string): boolean {
+  if (role === PAGE_SIZE) return mayStandFor(field, "count");
+  // `last` may be a number of items, or the last item seen.
+  if (role === CURSOR && /^(?:last|max)$/i.test(field)) return true;
+  if (!isLookalike(field) && ["limit", "option"].includes(purposeOf(field) ?? "")) return false;
+  return mayStandFor(field, role === CURSOR ? "sequence" : role);
 }
 
 function isCounter(name: string): boolean {

@@ -1,4 +1,5 @@
 import { durationSeconds } from "../../quantity/units.ts";
+import { mayStandFor } from "../../text/value-kind.ts";
 import { findPhrases } from "../phrases/find-phrases.ts";
 import { type Phrase, PHRASES, SLOT } from "../phrases/phrase-table.ts";
 import { TIMING } from "../phrases/timing-phrases.ts";
@@ -54,10 +55,23 @@ export function offerPhrases(
     const usesAmountTwice = new Set(amounts).size < amounts.length;
     const fitsReply =
       around.kind !== "client" || !around.isDotted || pairs.every(([name]) => name === "browser");
-    if (doubts.length === 0 && pairs.length > 0 && !usesAmountTwice && fitsReply)
+    if (
+      doubts.length === 0 &&
+      pairs.length > 0 &&
+      !usesAmountTwice &&
+      fitsReply &&
+      namesPlausibleColumn(pairs)
+    )
       changes.push({ pairs, meaning });
   }
   return changes.slice(0, MAX_PHRASES);
+}
+
+/** Whether the column that a phrase names could be an idempotency key, or a version. */
+function namesPlausibleColumn(pairs: NonNullable<Change["pairs"]>): boolean {
+  const { key = "", guard, column } = Object.fromEntries(pairs);
+  if (key.startsWith("by:")) return mayStandFor(key.slice("by:".length), "idempotency key");
+  return guard !== "version" || column === undefined || mayStandFor(column, "version");
 }
 
 function takesDuration({ text, verbs }: Phrase, verb: string): boolean {

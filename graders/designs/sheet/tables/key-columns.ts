@@ -1,7 +1,11 @@
-import type { BoundModel } from "../../design/bound-model.ts";
+import type { BoundModel, Placement } from "../../design/bound-model.ts";
 import { isSameKey } from "../../design/is-same-key.ts";
 import type { DesignTask } from "../../task/design-parts.ts";
-import { isRowId } from "./column-kinds.ts";
+import { purposeOf } from "../../text/field-purpose.ts";
+import { singular } from "../../text/names.ts";
+import { isId, isRowId, isTenant } from "./column-kinds.ts";
+import { ownId } from "./match-columns.ts";
+import { tableName } from "./match-entities.ts";
 
 /** The user's columns that correspond to the data's partition keys. */
 export function keyColumns(
@@ -25,4 +29,35 @@ export function keyColumns(
   const { table } = placement;
   const ids = table.columns.filter((it) => it.isPrimary && isRowId(placement.entity, table, it));
   return [...listed, ...ids.map((it) => ({ key: "id", column: it.name }))];
+}
+
+/** Other names that can only mean one of the data's partition keys: that of the table it identifies, and the only ID left in the primary key. */
+export function plainKeyNames(
+  task: DesignTask,
+  model: BoundModel,
+  name: string,
+): { key: string; column: string }[] {
+  const { entity = "", shardKeys = {} } = task.data[name] ?? {};
+  const [placement] = model.placements.get(entity) ?? [];
+  const names: { key: string; column: string }[] = [];
+  for (const key of Object.keys(shardKeys)) {
+    const identified = model.entities.filter((it) => ownId(it)?.name === key);
+    const columns = identified.map((it) => `${singular(tableName(it))}ID`);
+    const spare = placement && spareIdFor(placement, key);
+    for (const column of [columns, spare ?? []].flat()) names.push({ key, column });
+  }
+  return names;
+}
+
+/** The only ID in a primary key that has no role, if `role` is the only ID that this key lacks. */
+function spareIdFor({ entity, table, roles }: Placement, role: string): string | undefined {
+  const lacking = entity.columns.filter((it) => it.key === "pk" && isId(it) && !roles.has(it.name));
+  const spare = table.columns.filter(
+    (it) => it.isPrimary && isId(it) && ![...roles.values()].includes(it),
+  );
+  const [column] = spare;
+  if (column === undefined || spare.length > 1 || lacking.length > 1) return undefined;
+  const isOther =
+    isRowId(entity, table, column) || isTenant(column) || purposeOf(column.name) !== undefined;
+  return lacking[0]?.name === role && !isOther ? column.name : undefined;
 }

@@ -49,3 +49,14 @@ test("a box with an ordinary name is asked about, and the answer adds its row", 
     expect.objectContaining({ name: "Click Processor", kind: "worker", isKindGuessed: false }),
   );
 });
+
+test.each([
+  ["API->>Postgres: write rows", false],
+  ["API->>Orders Cassandra: write rows", false],
+  ["API->>Snowflake: write rows", true],
+  ["API->>Postgres Exporter: export", true],
+  ["API->>DB: write rows\nAPI-)Valkey: send\nValkey-)Worker: deliver", true],
+])("in %j, the kind of the box with a product's name is asked about: %s", (put, isAsked) => {
+  const { questions } = judgeToy({ put });
+  expect(questions.some(({ rule }) => rule === "confirm-kind")).toBe(isAsked);
+});

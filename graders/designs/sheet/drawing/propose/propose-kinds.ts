@@ -1,14 +1,17 @@
 import type { Box } from "../../../design/design.ts";
 import { BOX_KINDS } from "../../../task/capacities.ts";
+import { productsOf } from "../../../task/products.ts";
 import type { NumberedLine } from "../../../text/numbered-line.ts";
 import { splitRow, tableRow } from "../../document/slots.ts";
 import { BOX_COLUMNS } from "../box-columns.ts";
-import { readTableLines } from "../read-boxes.ts";
+import type { Call } from "../call.ts";
+import { isVagueKind, readTableLines } from "../read-boxes.ts";
 import type { Proposals } from "./proposals.ts";
 
-/** Asks the user to confirm each guessed box kind. The answer is written to the table of boxes. */
+/** Asks the user to confirm each guessed box kind, unless the name settles it. The answer is written to the table of boxes. */
 export function proposeKinds(
   boxes: readonly Box[],
+  calls: readonly Call[],
   lines: readonly NumberedLine[],
   proposals: Proposals,
 ): void {
@@ -19,7 +22,7 @@ export function proposeKinds(
   );
   const free = rows.toSorted((a, b) => Number(a.row?.box !== "") - Number(b.row?.box !== ""));
   for (const { name, kind, line, product } of boxes.filter(
-    (box) => box.isGuessed && box.kind !== "client",
+    (box) => box.isGuessed && box.kind !== "client" && !isKnownProduct(box, calls),
   )) {
     const own = table.find((it) => it.line === line);
     const place = own ?? free.pop() ?? table.at(-1);
@@ -45,4 +48,17 @@ export function proposeKinds(
       },
     );
   }
+}
+
+/** Whether a box is named after a product of its guessed kind, as Postgres is, and is used as one. */
+function isKnownProduct(box: Box, calls: readonly Call[]): boolean {
+  const products = productsOf({ name: box.name });
+  const isPlain = products.every(
+    ({ kind, facts }) =>
+      kind === box.kind && !facts.includes("nearestKind") && !facts.includes("ambiguousName"),
+  );
+  // A cache that calls other boxes is used as a bus, as Redis can be.
+  const isBus =
+    box.kind === "cache" && calls.some(({ from, arrow }) => from === box && arrow !== "dotted");
+  return products.length > 0 && isPlain && !isBus && isVagueKind(box.product ?? "");
 }
