@@ -181,7 +181,12 @@ test.for<[title: string, slug: string, edits: Edit[], challenge: string, state: 
   [
     "a file as the earlier row",
     "twitter",
-    [["Tweets DB: write attempts [key=caller]", "Media store: write media []"]],
+    [
+      [
+        "Tweets DB: write attempts [key=caller, onConflict=continue]",
+        "Media store: write media []",
+      ],
+    ],
     "sentTwice",
     "failed",
   ],

@@ -112,7 +112,7 @@ test.for([
     Fan-out->>Search index: write index`;
   const post = `Client->>Gateway: post
     Gateway->>Tweet service: post
-    Tweet service->>Tweets DB: write attempts [key=caller]
+    Tweet service->>Tweets DB: write attempts [key=caller, onConflict=continue]
     Tweet service->>Tweets DB: write tweets [id=snowflake, key=row, set=${written}]
     Tweet service->>Kafka: send
     Tweet service-->>Client: 201

@@ -100,7 +100,7 @@ test.for<[rule: string, slug: string, flawed: Edit[], sound: Edit[]]>([
     "stale-cache",
     "online-judge",
     statusAfter("the time of arrival", "API"),
-    statusAfter("done] the verdict", "Judges"),
+    statusAfter("continue] the verdict", "Judges"),
   ],
   ["stale-cache", "shopping-cart", price("5m"), price("2s")],
   [

@@ -28,7 +28,7 @@ test("a race is shown in the task's words, at its arrow and row", () => {
 
 test("a request that lacks a step is told so without the name of our data", () => {
   const { open } = review("uber", undefined, [
-    ["write payments [key=row, state=pending]", "read trips"],
+    ["write payments [key=row, state=pending, onConflict=continue]", "read trips"],
     ["write payments [state=done]", "read trips"],
   ]);
   const [first] = open;

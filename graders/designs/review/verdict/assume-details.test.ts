@@ -166,7 +166,8 @@ test.for([
   ["title", []],
 ] as const)("with a column %s, a read may be assumed to find %j", ([column, states]) => {
   const text = SHEET.replace(/^(?:- )?\w+\(/gm, `$&${column}, `);
-  const { blueprint } = calculateSheet(defaultSubject(SHORTENER), parseWorksheet(text));
+  const subject = defaultSubject(SHORTENER, SHORTENER.design, 4);
+  const { blueprint } = calculateSheet(subject, parseWorksheet(text));
   const route = blueprint.route("redirect")!;
   const hop = route.hops.findLast(({ verb }) => verb === "read")!;
   const candidates = CANDIDATES["state"]!({ blueprint, route, hop, question: ask(hop, "state") });

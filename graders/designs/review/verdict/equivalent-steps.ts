@@ -40,7 +40,8 @@ export function equivalentSteps(
 }
 
 /** The grouping key of a design-wide decision, such as when to ack. Undefined if each arrow needs its own answer. */
-function sharedSubject({ question, attribute }: AskedStep): string | undefined {
+function sharedSubject({ question, attribute, line }: AskedStep): string | undefined {
+  if (question.rule === "ask-repaired-rows") return `line ${line}`;
   if (question.rule !== "ask-attribute" && question.rule !== "ask-duplicate-stops")
     return undefined;
   const { to, step = "" } = question.params.at;

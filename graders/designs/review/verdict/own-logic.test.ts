@@ -15,8 +15,8 @@ const CASES = [
 
 /** Our ticks for the older editions would answer these questions too. */
 const WITHOUT_TICK: Readonly<Record<string, [string, string][]>> = {
-  "url-shortener": [["expired: a", ""]],
-  whatsapp: [["order: a", ""]],
+  "url-shortener": [["expired: a", "expired: z"]],
+  whatsapp: [["order: a", "order: z"]],
 };
 
 test.for(CASES)("%s is asked about %s", ([slug, stated, open, mistake, challenge]) => {

@@ -12,7 +12,12 @@ test.each([
   ["uber", "Matcher", "Trips DB", "write assignments [guard=state] only if the driver is free"],
   ["doc-assistant", "Indexer", "Small models", "call embeddings [] each chunk"],
   ["doc-assistant", "Indexer", "Index", "delete chunks [] this document's lower versions"],
-  ["online-judge", "Judges", "Main DB", "write submissions [guard=state, state=done] the verdict"],
+  [
+    "online-judge",
+    "Judges",
+    "Main DB",
+    "write submissions [guard=state, state=done, onConflict=continue] the verdict",
+  ],
 ])("in %s, %s needs a reply from %s, from the fourth edition on", (slug, from, to, label) => {
   const [awaited, unawaited] = [`${from}->>${to}: ${label}`, `${from}-)${to}: ${label}`];
   expect(passes(slug, awaited, unawaited)).toBe(false);

@@ -8,7 +8,10 @@ const NAMED = "write messages with idempotency key client_msg_id [column=message
 
 function judgeMessage(step: string, columns: string, edition: number): DesignVerdict {
   const edits: [string, string][] = [
-    ["write dedupKeys [key=caller] + write messages [id=counter, mode=insert]", step],
+    [
+      "write dedupKeys [key=caller] + write messages [id=counter, mode=insert, onConflict=continue]",
+      step,
+    ],
     ["chatID pk, seq pk, senderID fk, type, content, clientMessageID", columns],
     ["dedupKeys(chatID pk, clientMessageID pk, seq)", "blocks(userID pk)"],
     ["{chatID, clientMessageId, type, content}", "{chatID, client_msg_id, content}"],

@@ -102,7 +102,7 @@ describe("a second write", () => {
 
   test.each<[string, string, ExpectedFinding[]]>([
     [" + write outbox", "read outbox", []],
-    ["\nAPI->>Search: write index", "read rows", []],
+    ["\nAPI->>Search: write index", "read rows", [asksFor("state", "ask-repaired-rows")]],
     ["\nAPI->>Search: write index", "read rows [state=pending]", []],
     [
       "\nAPI->>Search: write index",
@@ -147,7 +147,7 @@ describe("a second write", () => {
     ],
   ])("a payment that ends at %j, with the job %j", (last, jobs, expected) => {
     const pay = `${PAY}\nPayment service->>${last}`;
-    const verdict = judgeChanged("payments", { requests: { pay }, jobs });
+    const verdict = judgeChanged("payments", { requests: { pay }, jobs }, 4);
     expect(findingsIn(verdict, "crash")).toMatchObject(expected);
   });
 });
@@ -260,7 +260,11 @@ test("a client that resends until it is answered repeats a message too", () => {
       put: [...steps, "Kafka-)Worker: deliver [ack=after]", "Worker->>DB: write index"].join("\n"),
     });
   const loop = "loop until acknowledged\nClient->>API: put [spread=dns]";
-  const [keyed, send, reply] = [`${WRITE} [key=caller]`, "API->>Kafka: send", "API-->>Client: ok"];
+  const [keyed, send, reply] = [
+    `${WRITE} [key=caller, onConflict=continue]`,
+    "API->>Kafka: send",
+    "API-->>Client: ok",
+  ];
   const lost = [fails("dual-write")];
   expect(gatesWith(loop, keyed, send, reply, "end")).toEqual([]);
   expect(gatesWith("Client->>API: put [spread=dns, fail=retry]", keyed, send, reply)).toEqual([]);

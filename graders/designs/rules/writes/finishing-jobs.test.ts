@@ -61,7 +61,9 @@ test("a workflow engine that calls services goes on after a crash", () => {
 });
 
 test("the ID of a row that each attempt creates again recognizes no retry", () => {
-  const edits: [string, string][] = [["write attempts [key=caller]", "write attempts [key=fresh]"]];
+  const edits: [string, string][] = [
+    ["write attempts [key=caller, onConflict=continue]", "write attempts [key=fresh]"],
+  ];
   const retriesIn = (edition: number) =>
     findingsIn(gradeEdited("twitter", { edits }, { edition }).design!, "retry");
   expect(retriesIn(3)).toMatchObject([fails("written-twice", { cause: "fresh" })]);

@@ -52,14 +52,14 @@ test.for<WriteCase>([
     ],
     [],
   ],
-  ["the later step has a key of its own", "twitter", [goOnAt(ATTEMPT)], []],
-  ["a silent record covers a write without a key", "twitter", [KEYLESS_TWEET], []],
+  ["the later step has a key of its own", "twitter", [], []],
   [
-    "a record that goes on covers no other write",
+    "a silent record covers a write without a key",
     "twitter",
-    [goOnAt(ATTEMPT), KEYLESS_TWEET],
-    ["written-twice"],
+    [[`${ATTEMPT}, onConflict=continue`, ATTEMPT], KEYLESS_TWEET],
+    [],
   ],
+  ["a record that goes on covers no other write", "twitter", [KEYLESS_TWEET], ["written-twice"]],
   [
     "an increment follows a duplicate",
     "proximity-service",
@@ -67,11 +67,11 @@ test.for<WriteCase>([
     ["written-twice"],
   ],
   ["the increment's key is not stated", "proximity-service", [goOnAt(REVIEW)], ["ask-attribute?"]],
-  ["a call follows a duplicate", "uber", [goOnAt(CHARGE), KEYLESS_CALL], ["called-twice"]],
+  ["a call follows a duplicate", "uber", [KEYLESS_CALL], ["called-twice"]],
   [
     "a stop loses that call instead of repeating it",
     "uber",
-    [[CHARGE, `${CHARGE}, onConflict=stop`], KEYLESS_CALL],
+    [[`${CHARGE}, onConflict=continue`, `${CHARGE}, onConflict=stop`], KEYLESS_CALL],
     ["dual-write"],
   ],
 ])("%s", ([, slug, edits, expected]) => {

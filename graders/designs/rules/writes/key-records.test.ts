@@ -2,7 +2,7 @@ import { expect, test } from "vitest";
 import { type WriteCase, writeFindings } from "../../../fixtures/write-findings.ts";
 
 const RECORD =
-  "Tweet service->>Tweets DB: write attempts [key=caller] a retry gets the same tweet ID";
+  "Tweet service->>Tweets DB: write attempts [key=caller, onConflict=continue] a retry gets the same tweet ID";
 const TWICE = ["written-twice"];
 
 test.for<WriteCase>([

@@ -74,7 +74,7 @@ test.each([
   ["read rows + write rows [guard=transaction]", [fails("lost-update", { rival: "put" })]],
   ["read rows + write rows [guard=version]", []],
   ["write rows + read rows", []],
-  ["write rows [guard=none] + read rows", []],
+  ["write rows [guard=none] + read rows", [asksFor("mode")]],
   ["write rows [guard=none, mode=update] + read rows", []],
   ["write rows [guard=none, mode=overwrite] + read rows", [fails("lost-update")]],
 ])("another request that changes a contested row: %s", (steps, expected) => {

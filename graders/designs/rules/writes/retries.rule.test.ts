@@ -86,6 +86,7 @@ test("a record that is never updated does not excuse a write with a new ID", () 
   const toy = (rest: string) => ({
     rows: { once: {} },
     put: `API->>DB: write attempts [key=caller]\nAPI->>DB: write rows ${rest}`,
+    edition: 4,
   });
   expect(gatesOf(toy("[key=fresh]"))).toMatchObject([fails("written-twice", { cause: "fresh" })]);
   expect(gatesOf(toy("[key=fresh] + write attempts"))).toEqual([]);

@@ -14,6 +14,11 @@ function stopAt(step: string): [string, string] {
   return [step, `${step}, onConflict=stop`];
 }
 
+/** For a step of our answer that says that it goes on. */
+function stopInstead(step: string): [string, string] {
+  return [`${step}, onConflict=continue`, `${step}, onConflict=stop`];
+}
+
 /** Records a message as seen before it is queued. */
 function recordFirst(data: string, attributes: string): [string, string] {
   return [SEND, `Chat servers->>Redis: write ${data} [key=caller${attributes}]\n${SEND}`];
@@ -40,19 +45,19 @@ test.for<WriteCase>([
     [recordFirst("seen", ", onConflict=stop, state=pending, ttl=5s")],
     [],
   ],
-  ["a redelivery stops at a key", "uber", [stopAt(CHARGE)], ["dual-write"]],
-  ["a redelivery stops at a status", "online-judge", [stopAt(VERDICT)], ["dual-write"]],
+  ["a redelivery stops at a key", "uber", [stopInstead(CHARGE)], ["dual-write"]],
+  ["a redelivery stops at a status", "online-judge", [stopInstead(VERDICT)], ["dual-write"]],
   [
     "a stop covers its whole transaction",
     "whatsapp",
-    [stopAt("write messages [id=counter")],
+    [stopInstead("write messages [id=counter, mode=insert")],
     ["dual-write"],
   ],
   [
     "a job finishes the work",
     "uber",
     [
-      stopAt(CHARGE),
+      stopInstead(CHARGE),
       sweeper(
         "Matcher->>Payment provider: call [key=row]\nMatcher->>Trips DB: write payments [state=done]",
       ),
@@ -62,7 +67,7 @@ test.for<WriteCase>([
   [
     "a job's message stops there again",
     "uber",
-    [stopAt(CHARGE), sweeper("Matcher->>Kafka: send")],
+    [stopInstead(CHARGE), sweeper("Matcher->>Kafka: send")],
     ["ask-finishing-job?"],
   ],
   ["a job finishes the transaction with the outbox", "payments", [stopAt(PAY)], []],
@@ -72,17 +77,17 @@ test.for<WriteCase>([
     [stopAt(PAY), [SEARCH, SEARCH.replaceAll("pending", "failed")]],
     ["dual-write"],
   ],
-  ["the transaction is not stated", "twitter", [stopAt(ATTEMPT)], ["ask-attribute?"]],
+  ["the transaction is not stated", "twitter", [stopInstead(ATTEMPT)], ["ask-attribute?"]],
   [
     "key and work commit together",
     "twitter",
-    [stopAt(ATTEMPT), [TWEET, `${TWEET}, commit=together`]],
+    [stopInstead(ATTEMPT), [TWEET, `${TWEET}, commit=together`]],
     [],
   ],
   [
     "key and work commit apart",
     "twitter",
-    [stopAt(ATTEMPT), [TWEET, `${TWEET}, commit=separate`]],
+    [stopInstead(ATTEMPT), [TWEET, `${TWEET}, commit=separate`]],
     ["dual-write"],
   ],
 ])("%s", ([, slug, edits, expected]) => {

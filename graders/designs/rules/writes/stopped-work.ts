@@ -35,7 +35,10 @@ export function askWhetherRetryStops(blueprint: Blueprint, route: Route, effect:
   if (!isInForce(ASKS_LOGIC, blueprint.edition)) return [];
   const { hops } = route;
   for (const stop of stopsThatLose(blueprint, route, effect, possibleStopsBefore(effect, hops))) {
-    if (lossAt(blueprint, route, effect, [stop]).length === 0) continue;
+    const [loss] = lossAt(blueprint, route, effect, [stop]);
+    if (loss === undefined) continue;
+    // A job that picks up the row saves the effect, whatever a retry does.
+    if (loss.rule === "ask-repaired-rows") return [loss];
     // The question about a deduplication record's status decides the same.
     if (markedTooEarly(blueprint, route).some(({ line }) => line === stop.line)) return [];
     // On a transaction's last write, the answer is about the steps after the transaction.

@@ -13,16 +13,9 @@ import {
 const CAN_CONFLICT =
   /write \w+ \[[^\]]*(?:key=(?:caller|row|offset)|guard=(?:state|version|unique|atomic)|mode=insert)[^\]]*(?=\])/g;
 
-/** By design, the writes whose retry finishes the later steps, or whose loser cleans up. All other writes stop. */
+/** By design, the writes whose loser cleans up. All other writes stop, unless they say otherwise. */
 const GOES_ON: Readonly<Record<string, string>> = {
-  "notification-service answer.md": "write notifications [",
-  "online-auction right/key-value-and-polling.md": "Closer->>Auction DB",
-  "online-judge answer.md": "write submissions [",
   "ticket-booking answer.md": "write seats [guard=state] + write bookings",
-  "twitter answer.md": "write attempts",
-  "twitter right/pull-from-cache.md": "write attempts",
-  "uber answer.md": "write payments [",
-  "whatsapp answer.md": "write dedupKeys",
 };
 
 /** Says at the end of each transaction what follows a conflict. */
@@ -37,7 +30,7 @@ function withConflicts(text: string, goingOn: string | undefined): string {
   return lines.join("\n");
 }
 
-const ALWAYS = ["payments", "ticket-booking", "twitter", "uber", "whatsapp"];
+const ALWAYS = ["payments", "ticket-booking", "twitter", "uber"];
 const others = SYSTEMS.filter((slug) => !ALWAYS.includes(slug));
 
 test.for(matrixRows({ always: ALWAYS, others }))(
