@@ -34,7 +34,7 @@ export function challengesBehind(
 ): string[] {
   // A hidden finding has no parameters yet, and is assigned by its ID and its place.
   return mayHide.flatMap((hidden) => {
-    const finding = { line, topic, ...hidden } as DraftFinding;
+    const finding = { line, topic, params: {}, ...hidden } as DraftFinding;
     return assignFinding(calculation, hidden.check ?? check, finding)?.challenge.id ?? [];
   });
 }
