@@ -96,7 +96,7 @@ export { numberedSteps } from "./design/notation/read-step-change.ts";
 export { ownDesign } from "./design/own-design.ts";
 export { scopeRequests } from "./design/scope-requests.ts";
 export type { Block, ReportPart } from "./design/report/report-part.ts";
-export { RESULT_STATES } from "./design/report/result-states.ts";
+export { resultLook } from "./design/report/result-states.ts";
 export {
   firstDesignFacts,
   isAbandoned,

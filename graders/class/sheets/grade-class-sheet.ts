@@ -1,3 +1,4 @@
+import { withBasesOfPasses } from "../../worksheets/bases-of-passes.ts";
 import { gradeOnEqualTerms, type EqualGrade } from "../../worksheets/equal-terms.ts";
 import { gradeWorksheet } from "../../worksheets/grade-worksheet.ts";
 import { reviewWorksheet } from "../../worksheets/review-worksheet.ts";
@@ -37,10 +38,11 @@ export function gradeClassSheet(design: ClassDesign, text: string, word: WordFee
   const written = parseWorksheet(text);
   const equal = gradeOnEqualTerms(system, text, { lastEdition: design.edition });
   const worksheet = parseWorksheet(equal.sheet);
-  const report =
+  const graded =
     rulings.length === 0
       ? equal.report
       : gradeWorksheet(system, worksheet, { ...OPTIONS, rulings });
+  const report = withBasesOfPasses(system, worksheet, graded);
   // Remedies take dozens of regrades, and would show students the answer to an exam.
   const review = reviewWorksheet(system, worksheet, report, {}, { skipsRemedies: true });
   const computed = toTenth(report.total.points);

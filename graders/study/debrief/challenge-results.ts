@@ -1,12 +1,16 @@
 import type { AgendaEntry } from "../../designs/review/agenda/agenda.ts";
-import type { ChallengeVerdict } from "../../designs/review/challenges/challenge-verdict.ts";
+import type { Basis, ChallengeVerdict } from "../../designs/review/challenges/challenge-verdict.ts";
 import { messageOf } from "../../designs/review/wording/word.ts";
 import type { Lesson } from "../../designs/text/lessons.ts";
 import { posedChallenges } from "../../rounds/design/posed-challenges.ts";
 import { exchangesOf } from "../../rounds/design/report/exchanges.ts";
 import type { RESULT_STATES } from "../../rounds/design/report/result-states.ts";
 import type { RoundScore } from "../../rounds/design/report/score-round.ts";
-import { obstacleOf, sheetAgenda } from "../../rounds/design/report/sheet-agenda.ts";
+import {
+  agendaWithBases,
+  obstacleOf,
+  sheetAgenda,
+} from "../../rounds/design/report/sheet-agenda.ts";
 import type { Session } from "../../rounds/design/session.ts";
 
 /** For a finding whose message names no lesson. */
@@ -21,6 +25,8 @@ export interface ChallengeResult {
   readonly id: string;
   readonly title: string;
   readonly state: keyof typeof RESULT_STATES;
+  /** What a pass rests on. */
+  readonly basis?: Basis | undefined;
   /** What keeps it from passing, or did so in the first design. */
   readonly finding: string | undefined;
   /** The check that failed, and the lesson on that failure. */
@@ -40,8 +46,8 @@ export function resultsOf(session: Session, { first, final, best, sheets }: Roun
   const { system, change, snapshots, isReactive } = session;
   const agenda =
     best === final
-      ? sheetAgenda(system, sheets.final, final, change?.set)
-      : sheetAgenda(system, snapshots.get("twist") ?? "", best);
+      ? agendaWithBases(system, sheets.final, final, change?.set)
+      : agendaWithBases(system, snapshots.get("twist") ?? "", best);
   const firstAgenda = first === undefined ? [] : sheetAgenda(system, sheets.first ?? "", first);
   const asked = new Set(exchangesOf(session).exchanges.map(({ probe }) => probe?.entry));
   const hinted = posedChallenges(session).flatMap(({ id, wasHelped }) => (wasHelped ? id : []));
@@ -72,7 +78,9 @@ export function resultsOf(session: Session, { first, final, best, sheets }: Roun
       const isExplained = source?.state === "failed" || !["never-asked", "passed"].includes(state);
       const obstacle = isExplained ? source && obstacleOf(source) : undefined;
       const finding = obstacle && (source === entry ? obstacle : `At first: ${obstacle}`);
-      challenges.push({ id, title, state, finding, cause: causeOf(source) });
+      const { basis, toExplain } = challenge;
+      const said = finding ?? toExplain?.ask;
+      challenges.push({ id, title, state, basis, finding: said, cause: causeOf(source) });
     } else if (items.length > 0 && isOptional !== true) {
       const ifOpen = isReactive ? "never-asked" : "not-checked";
       const state = asked.has(id) || isOwnGap(session, entry) ? "failed" : ifOpen;

@@ -1,7 +1,7 @@
 import { type DiscussionQuestion, discussionOf } from "../../rounds/design/report/discussion.ts";
 import { type Opinion, opinionsOf } from "../../rounds/design/report/opinions.ts";
 import type { ReportPart } from "../../rounds/design/report/report-part.ts";
-import { RESULT_STATES } from "../../rounds/design/report/result-states.ts";
+import { resultLook } from "../../rounds/design/report/result-states.ts";
 import { roundReport } from "../../rounds/design/report/round-report.ts";
 import { scoreRound } from "../../rounds/design/report/score-round.ts";
 import type { Session } from "../../rounds/design/session.ts";
@@ -113,11 +113,7 @@ function wordsOn(page: FirstPage): number {
   const texts = [
     page.headline,
     ...(verdict ? [verdict.rule, ...verdict.missing] : []),
-    ...[...basics, ...challenges].flatMap((it) => [
-      RESULT_STATES[it.state].label,
-      it.title,
-      it.finding,
-    ]),
+    ...[...basics, ...challenges].flatMap((it) => [resultLook(it).label, it.title, it.finding]),
     ...summaries.flatMap(({ title, figure, text }) => [
       title,
       figure && `0 of 0 ${figure.unit}`,

@@ -98,7 +98,8 @@ function Challenges({ steps }: { readonly steps: readonly GuideStep[] }): ReactN
           <details key={step.id}>
             <summary>
               {withCode(step.say.split("\n")[0] ?? "")}{" "}
-              {step.state && (
+              {step.isUntested && <span className="pill">for them to explain</span>}
+              {step.state && !step.isUntested && (
                 <span className="pill" data-tone={STATES[step.state][1]}>
                   {STATES[step.state][0]}
                 </span>

@@ -1,5 +1,5 @@
 import type { ReactElement, ReactNode } from "react";
-import { RESULT_STATES } from "../../../../graders/rounds/index.ts";
+import { resultLook } from "../../../../graders/rounds/index.ts";
 import type { Debrief, Practice, Summary } from "../../../../graders/study/index.ts";
 import { withCode } from "../../../ui/markdown/with-code.tsx";
 import { Card } from "../../../ui/parts/card.tsx";
@@ -48,9 +48,9 @@ export function FirstPage({ debrief, rateButton, renderLink }: Props): ReactElem
         <section>
           <h2>Challenges</h2>
           <dl className="computed">
-            {[...basics, ...challenges].map(({ id, title, state, finding }) => (
-              <div key={id} data-tone={RESULT_STATES[state].tone}>
-                <dt>{RESULT_STATES[state].label}</dt>
+            {[...basics, ...challenges].map(({ id, title, finding, ...result }) => (
+              <div key={id} data-tone={resultLook(result).tone}>
+                <dt>{resultLook(result).label}</dt>
                 <dd>
                   {title}
                   {finding !== undefined && <p>{withCode(finding)}</p>}

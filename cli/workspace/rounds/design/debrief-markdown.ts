@@ -1,4 +1,4 @@
-import { RESULT_STATES } from "../../../../graders/rounds/index.ts";
+import { resultLook } from "../../../../graders/rounds/index.ts";
 import type { Debrief, Summary } from "../../../../graders/study/index.ts";
 import { escapeMarkdown as escape } from "./report-markdown.ts";
 
@@ -13,8 +13,8 @@ export function debriefMarkdown(debrief: Debrief): string[] {
     basics = [],
     challenges = [],
   } = debrief;
-  const results = [...basics, ...challenges].map(({ title, state, finding = "" }) =>
-    `**${RESULT_STATES[state].label}:** ${escape(`${title}. ${finding}`)}`.trim(),
+  const results = [...basics, ...challenges].map(({ title, finding = "", ...result }) =>
+    `**${resultLook(result).label}:** ${escape(`${title}. ${finding}`)}`.trim(),
   );
   const computedItems = computed.map(({ title, items, finding }) =>
     [`**${title}:** ${escape(items.join("; ")).replace(/(?<![?…])$/, ".")}`, escape(finding ?? "")]

@@ -2,6 +2,7 @@ import {
   gradeWorksheet,
   replayWorksheet,
   reviewWorksheet,
+  withBasesOfPasses,
 } from "../../../../graders/worksheets/index.ts";
 import {
   formatQuantity,
@@ -103,7 +104,7 @@ function sheetPart(session: Session, { before, after, file, katas }: Sheets): st
   const listing = [
     "```text",
     worksheetText(
-      graded,
+      withBasesOfPasses(session.system, sheet, graded, changed),
       file,
       { columns: 80, color: false },
       { review, replays, isFinishedRound: true },

@@ -1,6 +1,7 @@
 import { withFigures } from "../../../designs/render/with-figures.ts";
 import type { AgendaEntry } from "../../../designs/review/agenda/agenda.ts";
 import type { OpenItem } from "../../../designs/review/agenda/open-items.ts";
+import { leftToExplain } from "../../../designs/review/basis/left-to-explain.ts";
 import { techniqueUsed } from "../../../designs/review/challenges/technique-used.ts";
 import { inOwnWords } from "../../../designs/review/verdict/in-own-words.ts";
 import { statementOf } from "../../../designs/review/wording/word.ts";
@@ -79,11 +80,15 @@ export function outcomeSpeech(
         : "I cannot test that yet.";
     return sentences(verdict, ...new Set(reasons));
   }
+  const untested = design.report.design && leftToExplain(challenge, design, design.report.design);
+  const verdict = untested
+    ? "That challenge passes, as far as I can test it."
+    : "That challenge passes.";
   const used = techniqueUsed(design, challenge);
   if (used === undefined || (broken && techniqueUsed(broken, challenge)?.name === used.name))
-    return "That challenge passes.";
+    return verdict;
   const { name, route, hop } = used;
-  return `That challenge passes. The technique: ${name}, in ${requestName(route)}, at the step from ${hop.from.name} to ${hop.to.name}.`;
+  return `${verdict} The technique: ${name}, in ${requestName(route)}, at the step from ${hop.from.name} to ${hop.to.name}.`;
 }
 
 /** The result of the test that a twist with new numbers announces. */

@@ -1,5 +1,8 @@
 import type { AgendaEntry } from "../../../designs/review/agenda/agenda.ts";
-import type { ChallengeState } from "../../../designs/review/challenges/challenge-verdict.ts";
+import {
+  type ChallengeState,
+  isTested,
+} from "../../../designs/review/challenges/challenge-verdict.ts";
 import { parseWorksheet } from "../../../designs/sheet/document/parse-worksheet.ts";
 import { keyEstimates } from "../../../designs/task/key-estimates.ts";
 import type { System } from "../../../designs/task/system.ts";
@@ -7,7 +10,7 @@ import { gradeNow, gradeSheet } from "../grade-round.ts";
 import { isAboutRight } from "../interviewer/next-probe.ts";
 import type { Session } from "../session.ts";
 import { startSession } from "../start-session.ts";
-import { obstacleOf, sheetAgenda } from "../report/sheet-agenda.ts";
+import { agendaWithBases, obstacleOf } from "../report/sheet-agenda.ts";
 import { challengeSteps } from "./challenge-steps.ts";
 import type { GuideStep } from "./guide-step.ts";
 import type { RoundTerms } from "./round-terms.ts";
@@ -25,6 +28,8 @@ const STATE_FACTS: Readonly<Record<ChallengeState, string>> = {
   "on-your-word": "kata cannot verify this on their design, so judge what they say.",
   "not-checked": "kata could not check this on their design, so judge what they say.",
 };
+
+const UNTESTED_FACT = "Nothing broke, but kata has not tested this, so judge what they say.";
 
 /** The candidate's sheet, as their interviewer needs it. */
 export interface DesignReview {
@@ -61,14 +66,17 @@ export function reviewDesign(round: Session, sheet: string): DesignReview {
   const untwisted = session.twist === undefined ? report : gradeSheet(session, sheet);
   const { rows, slots } = parseWorksheet(sheet);
   const { isDrawn } = report.diagram;
-  const agenda = isDrawn ? sheetAgenda(system, sheet, report, change?.set) : [];
+  const agenda = isDrawn ? agendaWithBases(system, sheet, report, change?.set) : [];
   const challenges = challengeSteps(system, report.edition);
   return {
     isDrawn,
     steps: agenda.flatMap((entry) => {
       const step = challenges.find((it) => it.entry === entry.id) ?? basicStep(entry);
-      const facts = [STATE_FACTS[entry.state], obstacleOf(entry)].filter((it) => it !== undefined);
-      return step === undefined ? [] : { ...step, state: entry.state, facts };
+      const { state, challenge } = entry;
+      const isUntested = challenge?.basis !== undefined && !isTested(challenge);
+      const fact = isUntested ? UNTESTED_FACT : STATE_FACTS[state];
+      const facts = [fact, obstacleOf(entry)].filter((it) => it !== undefined);
+      return step === undefined ? [] : { ...step, state, ...(isUntested && { isUntested }), facts };
     }),
     estimates: keyEstimates(system).map((id) => ({
       label: system.estimates[id]?.label ?? id,

@@ -24,6 +24,8 @@ export interface GuideStep {
   readonly entry?: string;
   /** The state of that entry on the candidate's design, once they have sent it. */
   readonly state?: ChallengeState;
+  /** Whether that entry passes without a test by kata. */
+  readonly isUntested?: true;
   /** The skill that it tests, such as `caching`. */
   readonly skill?: string | undefined;
   /** The part of the guide that the interviewer needs at hand. */

@@ -1,3 +1,5 @@
+import type { Basis } from "../../../designs/review/challenges/challenge-verdict.ts";
+
 /** How a challenge can end in a mock interview. */
 export const RESULT_STATES = {
   "first-design": { label: "Passed at the first try", tone: "good" },
@@ -10,3 +12,22 @@ export const RESULT_STATES = {
   "never-asked": { label: "Never asked", tone: undefined },
   "not-checked": { label: "Not checked", tone: undefined },
 } as const;
+
+interface ResultLook {
+  readonly label: string;
+  readonly tone: "good" | "warn" | "bad" | undefined;
+}
+
+/** How a result is shown. A pass that kata has not tested is never green. */
+export function resultLook({
+  state,
+  basis,
+}: {
+  readonly state: keyof typeof RESULT_STATES;
+  readonly basis?: Basis | undefined;
+}): ResultLook {
+  if (state === "with-help") return RESULT_STATES[state];
+  if (basis === "drawn") return { label: "For you to explain", tone: undefined };
+  if (basis === "assumed") return { label: "Passed on an assumption", tone: "warn" };
+  return RESULT_STATES[state];
+}

@@ -7,6 +7,7 @@ import { parseWorksheet } from "../../../designs/sheet/document/parse-worksheet.
 import type { Overrides } from "../../../designs/task/assumption-values.ts";
 import type { System } from "../../../designs/task/system.ts";
 import { asSentence } from "../../../designs/text/phrases.ts";
+import { withBasesOfPasses } from "../../../worksheets/bases-of-passes.ts";
 import { sheetSubject } from "../../../worksheets/sheet-subject.ts";
 
 /** What Review lists for a graded sheet. @param set the assumptions that were changed for the grade */
@@ -22,6 +23,17 @@ export function sheetAgenda(
   const calculation = calculateSheet(subject, sheet);
   const findings = findingsOf(report.design, calculation, subject.format);
   return agendaOf(subject, report, calculation, findings);
+}
+
+/** The same, with the basis of each pass. Costs several grades. */
+export function agendaWithBases(
+  system: System,
+  text: string,
+  report: WorksheetReport,
+  set?: Overrides,
+): AgendaEntry[] {
+  const explained = withBasesOfPasses(system, parseWorksheet(text), report, set);
+  return sheetAgenda(system, text, explained, set);
 }
 
 /** Why an entry has not passed: its worst failure, or else what is open or unverified. */
