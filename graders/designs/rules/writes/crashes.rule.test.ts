@@ -260,11 +260,8 @@ test("a client that resends until it is answered repeats a message too", () => {
       put: [...steps, "Kafka-)Worker: deliver [ack=after]", "Worker->>DB: write index"].join("\n"),
     });
   const loop = "loop until acknowledged\nClient->>API: put [spread=dns]";
-  const [keyed, send, reply] = [
-    `${WRITE} [key=caller, onConflict=continue]`,
-    "API->>Kafka: send",
-    "API-->>Client: ok",
-  ];
+  const keyed = `${WRITE} [key=caller, onConflict=continue]`;
+  const [send, reply] = ["API->>Kafka: send", "API-->>Client: ok"];
   const lost = [fails("dual-write")];
   expect(gatesWith(loop, keyed, send, reply, "end")).toEqual([]);
   expect(gatesWith("Client->>API: put [spread=dns, fail=retry]", keyed, send, reply)).toEqual([]);
