@@ -55,7 +55,7 @@ export function checkWrongDesign(
     const message = isFormality
       ? 'This design only loses points. Add the line "costs: points".'
       : 'This design says "costs: points", but it is no formality.';
-    return problem("fails", message).map((it) => ({ ...it, isRemark: isFormality }));
+    return problem("fails", message).map((it) => (isFormality ? { ...it, isRemark: true } : it));
   }
   const isMissed = missedGates.includes(fails) || fails.startsWith("incident.") || isFormality;
   if (!isMissed || findings.length === 0) {

@@ -29,7 +29,8 @@ const FORMALITIES = new Set([
 export function faultsOf(design: JudgedSheet): Fault[] {
   return design.unsettled.checks.flatMap(({ id, label, part, faults }) =>
     faults.map((finding) => {
-      const outcome = finding.assumes?.breaks ?? { ...settled(finding), ...finding.decides };
+      const [plain, decided]: (object | undefined)[] = [settled(finding), finding.decides];
+      const outcome: object = finding.assumes?.breaks ?? { ...plain, ...decided };
       const worst = { check: id, label, part, ...outcome } as ReportedFinding;
       return { finding, worst, key: faultKey(worst, design) };
     }),
