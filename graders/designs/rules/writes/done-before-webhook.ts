@@ -53,7 +53,8 @@ function earlySuccess(
   const isReported = (hop: Hop): boolean => isStatus(hop) && webhookOf(hop) !== undefined;
   const later = hops.slice(hops.indexOf(call) + 1).filter((hop) => !isAlternative(hop, call));
   const report = later.find((hop) => isReported(hop) && hop.branch !== "rare");
-  const between = report === undefined ? later : later.slice(0, later.indexOf(webhookOf(report)!));
+  const webhook = report && webhookOf(report);
+  const between = webhook === undefined ? later : later.slice(0, later.indexOf(webhook));
   if (report === undefined) {
     const jobs = blueprint.routes.filter((it) => it.task === undefined);
     const settlesRow = later.some((hop) => isStatus(hop) && hop.attributes.state !== "pending");
