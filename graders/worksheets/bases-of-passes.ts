@@ -4,7 +4,7 @@ import type { WorksheetReport } from "../designs/review/points/worksheet-report.
 import { calculateSheet } from "../designs/review/verdict/calculate-sheet.ts";
 import type { Worksheet } from "../designs/sheet/document/parse-worksheet.ts";
 import type { Overrides } from "../designs/task/assumption-values.ts";
-import { hasTypedSteps } from "../designs/task/design-parts.ts";
+import { hasTypedSteps } from "../designs/task/typed-steps.ts";
 import type { System } from "../designs/task/system.ts";
 import { sheetSubject } from "./sheet-subject.ts";
 import { atVersion } from "./worksheet-versions.ts";

@@ -1,7 +1,7 @@
 /* Grading, rendering and verifying a sheet of any format. This is where the old formats are plugged in. */
 
 export { adviseOnEdition } from "./advise-on-edition.ts";
-export { hasTypedSteps } from "../designs/task/design-parts.ts";
+export { hasTypedSteps } from "../designs/task/typed-steps.ts";
 export { formatOf } from "./format-of.ts";
 export { format2System, keywordSystem } from "../compat/frozen-systems.ts";
 export { gradeBoard } from "./grade-board.ts";

@@ -5,7 +5,7 @@ import type { Subject } from "../designs/review/verdict/subject.ts";
 import type { Worksheet } from "../designs/sheet/document/parse-worksheet.ts";
 import type { Overrides } from "../designs/task/assumption-values.ts";
 import type { System } from "../designs/task/system.ts";
-import { hasTypedSteps } from "../designs/task/design-parts.ts";
+import { hasTypedSteps } from "../designs/task/typed-steps.ts";
 import { sheetSubject } from "./sheet-subject.ts";
 import { atVersion } from "./worksheet-versions.ts";
 

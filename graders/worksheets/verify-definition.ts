@@ -9,7 +9,7 @@ import {
   verifySystem,
 } from "../designs/authoring/verify/verify-system.ts";
 import type { Finding } from "../model/finding.ts";
-import { hasTypedSteps } from "../designs/task/design-parts.ts";
+import { hasTypedSteps } from "../designs/task/typed-steps.ts";
 import { formatOf } from "./format-of.ts";
 import { gradeWorksheet } from "./grade-worksheet.ts";
 import { keywordChecks } from "../compat/format-1/keyword-checks.ts";

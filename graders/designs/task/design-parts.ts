@@ -251,12 +251,3 @@ export type DesignTask = z.infer<typeof DesignTask> & {
   /** The questions whose answers an edition no longer reads. Each is checked on the drawing, or is a follow-up. */
   readonly retiredQuestions?: Readonly<Record<string, Question>>;
 };
-
-export function hasTypedSteps(task: DesignTask | undefined): boolean {
-  return task?.typedSince !== undefined;
-}
-
-/** Whether no version of the task had steps in English. */
-export function wasAlwaysTyped({ since: first = 1, typedSince }: DesignTask): boolean {
-  return typedSince === first;
-}

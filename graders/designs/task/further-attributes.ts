@@ -1,7 +1,7 @@
 import { type Attribute, ATTRIBUTES, DURATION, isAttributeName } from "./attributes.ts";
 import { COLUMN_VALUES } from "./column-values.ts";
 import type { DesignTask } from "./design-parts.ts";
-import { logicChoices } from "./logic-question.ts";
+import { logicChoices } from "./logic-choices.ts";
 import { POLICY_ATTRIBUTES } from "./policy-attributes.ts";
 
 /* The attributes that only some tasks or designs are asked for. */

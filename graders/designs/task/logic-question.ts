@@ -20,14 +20,3 @@ export const LogicQuestion = z.strictObject({
   options: z.array(LogicOption).min(2).max(6),
 });
 export type LogicQuestion = z.infer<typeof LogicQuestion>;
-
-/** The answer for a design that no option describes. */
-export const OTHER_LOGIC = {
-  id: "something-else",
-  text: "Something else, which kata cannot check.",
-} as const;
-
-/** The answers to offer, by their IDs. */
-export function logicChoices({ options }: LogicQuestion): Record<string, string> {
-  return Object.fromEntries([...options, OTHER_LOGIC].map(({ id, text }) => [id, text]));
-}

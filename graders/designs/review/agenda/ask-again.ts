@@ -2,7 +2,7 @@ import type { Blueprint } from "../../calculate/blueprint.ts";
 import type { OpenQuestion } from "../../design/open-question.ts";
 import { placeOf } from "../../rules/ask.ts";
 import { withAttribute } from "../../sheet/drawing/step-label.ts";
-import { logicChoices } from "../../task/logic-question.ts";
+import { logicChoices } from "../../task/logic-choices.ts";
 import type { OpenItem } from "./open-items.ts";
 
 /** The question behind a wrong answer that a step stores. No phrase can replace such an answer, so it is picked again. */
