@@ -2,7 +2,7 @@ import type { Blueprint, Route, Stored } from "../../calculate/blueprint.ts";
 import { type Hop, isCacheRead } from "../../design/design.ts";
 import { isId, mentions, namesFor } from "../../sheet/tables/column-kinds.ts";
 import { isInForce } from "../../task/editions/editions.ts";
-import { TIMED_WORK } from "../../task/editions/task-in-edition.ts";
+import { LIMITS_EVERY_WAY, TIMED_WORK } from "../../task/editions/task-in-edition.ts";
 import type { Entity } from "../../task/system.ts";
 import { lastWord } from "../../text/names.ts";
 import { namesBypass } from "../flow/bypasses.ts";
@@ -17,8 +17,11 @@ import { timerSeconds, ttlSecondsOf } from "./timer-delays.ts";
 export function stalenessLimit(blueprint: Blueprint, reader: Route, data: string): Stored["fresh"] {
   const { isListed, fresh } = blueprint.data(data);
   if (!isInForce(TIMED_WORK, blueprint.edition)) return fresh;
-  if (isListed)
-    return readLimit(blueprint, reader, data) ?? fresh ?? pullLimit(blueprint, reader, data);
+  if (isListed) {
+    const own = readLimit(blueprint, reader, data) ?? fresh ?? pullLimit(blueprint, reader, data);
+    if (own !== undefined || !isInForce(LIMITS_EVERY_WAY, blueprint.edition)) return own;
+    return limitOfOtherWay(blueprint, reader, data);
+  }
   const bypass = blueprint.task.dataFlow?.bypasses?.find((it) => namesBypass(blueprint, data, it));
   if (bypass !== undefined && isWrittenLater(blueprint, data))
     return stalenessLimit(blueprint, reader, bypass.data);
@@ -31,6 +34,24 @@ export function stalenessLimit(blueprint: Blueprint, reader: Route, data: string
     (a, b) => blueprint.value(b.within) - blueprint.value(a.within),
   );
   return longest && { ...longest, after };
+}
+
+/** The limit of the prepared data that a request could read, if it builds the same response from other data instead. */
+export function limitOfOtherWay(
+  blueprint: Blueprint,
+  { task, hops }: Route,
+  data: string,
+): Stored["fresh"] {
+  const { ways = [] } = task ?? {};
+  if (!ways.some((way) => `read ${data}` in way)) return undefined;
+  for (const [name, { fresh }] of Object.entries(blueprint.task.data)) {
+    const waysWithIt = ways.filter((way) => `read ${name}` in way);
+    const isAlternative =
+      waysWithIt.length > 0 && waysWithIt.every((way) => !(`read ${data}` in way));
+    const isRead = hops.some((hop) => hop.verb === "read" && hop.name === name);
+    if (fresh !== undefined && isAlternative && !isRead) return blueprint.data(name).fresh;
+  }
+  return undefined;
 }
 
 /** The task's limit for one reader, unless that reader also asks the source every time, or caches only final results. */
