@@ -1,7 +1,7 @@
 import { chainOf, type Hop } from "../design/design.ts";
 import { CALLS_PER_REQUEST } from "../task/capacities.ts";
 import type { Blueprint, Route } from "./blueprint.ts";
-import { spreadFor } from "./shard-key.ts";
+import { asksEveryShard } from "./shard-key.ts";
 import { timeoutSecondsOf } from "./timeouts.ts";
 
 /** A hedge goes out once a call is slower than 95% of calls (Dean and Barroso, "The Tail at Scale", 2013). */
@@ -42,11 +42,10 @@ export function givesUp(blueprint: Blueprint, hop: Hop): boolean {
 
 /** The number of responses that a step waits for in parallel. Only stated sizes count, so kata's sizing never adds latency. */
 export function fanOutOf(blueprint: Blueprint, { request = "" }: Route, hop: Hop): number {
-  const { verb, to, name, attributes } = hop;
+  const { to, attributes } = hop;
   // Assume that a fallback without a stated timeout is fast enough.
   if (givesUp(blueprint, hop) && timeoutSecondsOf(blueprint, hop) === undefined) return 1;
-  const isScattered =
-    verb === "read" && spreadFor(blueprint, to, name, request)?.scatters.includes(request) === true;
+  const isScattered = asksEveryShard(blueprint, hop, request);
   if (!isScattered && attributes.route !== "all") return splitOf(hop);
   return (to.capacity.role === "logic" ? to.copies : to.shards) ?? 1;
 }

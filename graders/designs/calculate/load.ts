@@ -8,7 +8,7 @@ import { openSeconds, waitersOf } from "./provider-wait.ts";
 import { regionSpreadOf } from "./regions.ts";
 import { type BusiestKey, crowdAt, type Routing, routingsOf } from "./routing.ts";
 import { callCostOf, isReplicated } from "./servers.ts";
-import { spreadFor } from "./shard-key.ts";
+import { asksEveryShard, spreadFor } from "./shard-key.ts";
 import { type Conditions, type HopTraffic, requestRate, trafficOf } from "./traffic.ts";
 
 /** The load on a box per second, in its busiest region. */
@@ -172,8 +172,8 @@ function addReceiverLoad(step: StepContext, routing: Routing, keyShare: number):
   const { blueprint, route, conditions, hop, traffic, regions, add } = step;
   const { isBroadcast = false, busiestKey } = routing;
   const { to, verb, name } = hop;
-  const { hotShare = 0, scatters = [] } = spreadFor(blueprint, to, name, route.request) ?? {};
-  if (verb === "read" && (isBroadcast || scatters.includes(route.request ?? ""))) {
+  const { hotShare = 0 } = spreadFor(blueprint, to, name, route.request) ?? {};
+  if (verb === "read" && (isBroadcast || asksEveryShard(blueprint, hop, route.request))) {
     // Scatter-gather: each shard gets one call for all the keys of a request.
     const attempts = requestRate(blueprint, route, conditions) * traffic.attempts;
     const calls = Math.min(attempts, traffic.rowsPerSecond, traffic.perSecond);

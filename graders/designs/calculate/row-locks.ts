@@ -1,8 +1,8 @@
-import { consumerOf, type Hop, stepsBefore } from "../design/design.ts";
+import { consumerOf, type Hop, isBatched, isLocal, stepsBefore } from "../design/design.ts";
 import { isInForce } from "../task/editions/editions.ts";
-import { TIMED_WORK } from "../task/editions/task-in-edition.ts";
+import { COSTLY_READS, TIMED_WORK } from "../task/editions/task-in-edition.ts";
 import type { Blueprint, Route } from "./blueprint.ts";
-import type { HotKey } from "./hot-keys.ts";
+import { type HotKey, hotStepsOf } from "./hot-keys.ts";
 import { openSeconds } from "./provider-wait.ts";
 
 /** How long a request holds a row lock. */
@@ -54,6 +54,20 @@ export function rateAtRow(
     attributes.guard !== "lock" &&
     (blueprint.data(name).isListed || to.capacity.isDurable !== true);
   return blueprint.value(stepsBefore(read, hops).some(mayRefuse) ? rate : attempts);
+}
+
+/** The reads that lock a hot row in every request, and so take turns as writes do. A hot write counts its own lock. */
+export function hotLockingReads(blueprint: Blueprint, { hops }: Route, hotKey: HotKey): Hop[] {
+  if (!isInForce(COSTLY_READS, blueprint.edition)) return [];
+  const [, data] = hotKey.step.split(" ");
+  const hotSteps = hotStepsOf(blueprint, hotKey);
+  return hops.filter((hop) => {
+    const { verb, name, to, branch, attributes } = hop;
+    if (verb !== "read" || name !== data || attributes.guard !== "lock") return false;
+    if (isLocal(hop) || isBatched(hop) || (branch !== "always" && !hotSteps.includes(hop)))
+      return false;
+    return !hotSteps.some((it) => it.verb === "write" && it.to === to);
+  });
 }
 
 /** The read that takes the lock. If only the write names a lock, a read counts only directly before it. */

@@ -1,6 +1,8 @@
 import { type Box, type Hop, spreadsByItself, stepOf } from "../design/design.ts";
 import type { Blueprint } from "./blueprint.ts";
 import { generalKindOf } from "../task/capacities.ts";
+import { isInForce } from "../task/editions/editions.ts";
+import { COSTLY_READS } from "../task/editions/task-in-edition.ts";
 import { mayKnowKey, statesKey } from "./known-keys.ts";
 import { spreadEventWrites } from "./event-rows.ts";
 import { mainPlacementOf } from "./placement-of.ts";
@@ -35,6 +37,21 @@ export function spreadOf(blueprint: Blueprint, box: Box, name: string): Spread |
       (read) => statesKey(blueprint, read, key) && mayKnowKey(blueprint, read, key),
     );
   return { key, hotShare, scatters: assumed.filter((request) => !isTold(request)) };
+}
+
+/** Whether a read has to ask every shard, because the task or the step itself says that it lacks the partition key. */
+export function asksEveryShard(blueprint: Blueprint, read: Hop, request = ""): boolean {
+  const { verb, to, name, attributes } = read;
+  if (verb !== "read") return false;
+  const { key = "", scatters = [] } = spreadFor(blueprint, to, name, request) ?? {};
+  if (scatters.includes(request)) return true;
+  if (!isInForce(COSTLY_READS, blueprint.edition) || spreadsByItself(to)) return false;
+  if (attributes["knows"] === "none") return true;
+  // A request that learns some rows' keys from a list still lacks them where it selects rows by another key.
+  const { shardKeys } = blueprint.data(name);
+  const isLearned = shardKeys[key]?.scattersUnless?.some((it) => it.request === request) === true;
+  if (!isLearned || statesKey(blueprint, read, key)) return false;
+  return Object.keys(shardKeys).some((other) => statesKey(blueprint, read, other));
 }
 
 /** The steps in which a request reads some data from a box. */

@@ -30,7 +30,7 @@ export function checkGuarantees(
     const mayOnlyAsk = needsAllRequests === true && !isWhole;
     for (const finding of find(blueprint, route))
       if (!mayOnlyAsk || (finding.asks !== undefined && finding.ifNone === undefined))
-        findings.push({ ...finding, topic });
+        findings.push({ topic, ...finding });
   }
   return findings.filter((finding) => countsIn(blueprint.edition, finding));
 }

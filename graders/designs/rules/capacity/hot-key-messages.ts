@@ -54,6 +54,11 @@ export const HOT_KEY_MESSAGES = {
     headline: (p) => hotKeyHeadline("writes", p),
     examples: [{ box: "DB", data: "links", perSecond: 50_000, limit: 3_000 }],
   }),
+  "lock-counts-as-write": defineMessage({
+    word: (): Message => ({
+      what: "This read locks the row, so it waits its turn as a write does. Drop the lock if you only read.",
+    }),
+  }),
   "hot-key-inserts": defineMessage({
     skill: "partitioning",
     word: (p: KeyLoad): Message => ({

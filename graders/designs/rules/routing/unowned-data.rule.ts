@@ -4,15 +4,18 @@ import type { Finding } from "../check.ts";
 import { unlessExempt } from "../conditions/conditions.ts";
 import type { Rule } from "../rule.ts";
 import { OWNER_MESSAGES, ownerFinding } from "../steps/owners.ts";
+import { PARTIAL_READ_MESSAGES, partialReads } from "./partial-reads.ts";
 
-export const UNOWNED_DATA_RULE: Rule<typeof OWNER_MESSAGES> = {
+const MESSAGES = { ...OWNER_MESSAGES, ...PARTIAL_READ_MESSAGES };
+
+export const UNOWNED_DATA_RULE: Rule<typeof MESSAGES> = {
   title: "Data in a server's memory has one owner",
   topic: "race",
   since: 1,
   stage: "request",
   needsAllRequests: true,
-  find: unownedData,
-  messages: OWNER_MESSAGES,
+  find: (blueprint, route) => [...unownedData(blueprint, route), ...partialReads(blueprint, route)],
+  messages: MESSAGES,
 };
 
 /** Finds shared data that lives only in servers' memory, without one owning machine for each key. */
