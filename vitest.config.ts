@@ -22,7 +22,7 @@ const SWEEPS = [
   "graders/designs/review/{advice/advice,advice/review,agenda/wrong-designs,api-credit}.test.ts",
   "graders/designs/review/{agenda/suggest/suggest-change,compare/compare-designs,points/lead-estimates}.test.ts",
   "graders/designs/review/verdict/{our-designs,phrased-steps,question-count,rule-questions}.test.ts",
-  "graders/designs/review/{advice/blocked-runs,advice/notation/find-notation,table-keys,wording/own-params}.test.ts",
+  "graders/designs/review/{advice/blocked-runs,advice/fix-gate,advice/notation/find-notation,table-keys,wording/own-params}.test.ts",
   "graders/designs/rules/{empty-protections,published-designs,supported-answers}.test.ts",
   "graders/designs/sheet/{document/saved-sheets,line/line,names/natural-names,written-forms}.test.ts",
   "graders/designs/sheet/drawing/propose/proposals.test.ts",

@@ -45,11 +45,7 @@ function open(slug: string) {
       // The first thing to do on the board, with the estimates left aside.
       move: leftToDo(report, blueprint, findings).find(({ kind }) => kind !== "estimate"),
       fixed: (finding: ReportedFinding): string => {
-        const { notation, replacesLines } = notationFinder(
-          subject,
-          sheet,
-          report.design!,
-        )(finding)!;
+        const { notation, replacesLines } = notationFinder(subject, sheet)(finding)!;
         return withEdits(
           text,
           replacesLines.map((line, at) => ({ line, text: at > 0 ? "" : notation.join("\n") })),

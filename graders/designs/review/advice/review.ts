@@ -30,7 +30,7 @@ export function reviewOf(
   if (report.design === null) return NO_REVIEW;
   const calculation = calculateSheet(subject, sheet);
   const findings = findingsOf(report.design, calculation, subject.format);
-  const notationFor = notationFinder(subject, sheet, report.design);
+  const notationFor = notationFinder(subject, sheet);
   // Remedies borrow from our answer, which a mock interview must not give away.
   const isInterview = sheet.front?.hasKeyEstimates === true;
   const hasRemedies = subject.format.dialect === TYPED && !skipsRemedies && !isInterview;

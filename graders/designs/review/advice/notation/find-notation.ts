@@ -1,12 +1,10 @@
-import { RULE_MESSAGES } from "../../../rules/look-up.ts";
 import type { Worksheet } from "../../../sheet/document/parse-worksheet.ts";
 import { diagnosticKey } from "../../../text/diagnostic.ts";
 import { calculateSheet } from "../../verdict/calculate-sheet.ts";
-import type { DesignVerdict } from "../../verdict/design-verdict.ts";
-import { judgeDesign } from "../../verdict/judge-design.ts";
 import { calculateOurs } from "../../verdict/our-design.ts";
 import type { Subject } from "../../verdict/subject.ts";
 import type { ReportedFinding } from "../findings.ts";
+import { fixGate, type Goal, growthOf, type Outcome } from "../fix-gate.ts";
 import { borrowedSteps } from "./borrowed-steps.ts";
 import { type Failure, replacing, type Rewrite, rewritten, sourceOf } from "./rewrite.ts";
 import {
@@ -26,25 +24,24 @@ const MAX_NEW_BOXES = 2;
 export function notationFinder(
   subject: Subject,
   sheet: Worksheet,
-  verdict: DesignVerdict,
 ): (finding: ReportedFinding) => Rewrite | undefined {
   const { blueprint } = calculateSheet(subject, sheet);
   const source = sourceOf(sheet);
-  const verdicts = new Map<string, DesignVerdict>();
+  const passesGate = fixGate(subject, sheet);
   let grades = 0;
   return (finding) => {
     const ours = calculateOurs(subject).blueprint;
-    const skipsIncidents = !finding.check.startsWith("incident.");
+    const { check } = finding;
+    const goal: Goal = { check, isReached: (before, after) => isFixed(finding, before, after) };
+    const tried = new Set<string>();
     const limit = Math.min(grades + MAX_GRADES.failure, MAX_GRADES.sheet);
     for (const rewrite of rewritesFor({ subject, sheet, blueprint, ours, finding, source })) {
       if (grades >= limit) break;
-      const key = JSON.stringify([rewrite, skipsIncidents]);
-      if (!verdicts.has(key)) grades += skipsIncidents ? 1 : GRADES_PER_INCIDENT;
-      const after =
-        verdicts.get(key) ??
-        judgeDesign(subject, withNewBoxes(subject, rewritten(sheet, rewrite)), { skipsIncidents });
-      verdicts.set(key, after);
-      if (isFixed(finding, verdict, after)) return rewrite;
+      const key = JSON.stringify(rewrite);
+      if (tried.has(key)) continue;
+      tried.add(key);
+      grades += check.startsWith("incident.") ? GRADES_PER_INCIDENT : 1;
+      if (passesGate(withNewBoxes(subject, rewritten(sheet, rewrite)), goal)) return rewrite;
     }
     return undefined;
   };
@@ -83,36 +80,20 @@ export function* rewritesFor(failure: Failure): Generator<Rewrite> {
   if (box !== undefined && !isAtBox) yield* boxRewrites(failure, box);
 }
 
-/** Whether a failure is gone, and the checks that had run find nothing new, except to ask for a key's column. */
-function isFixed(finding: ReportedFinding, before: DesignVerdict, after: DesignVerdict): boolean {
-  if (after.problems.length > 0 || (before.isComputed && !after.isComputed)) return false;
-  if (before.isComputed && countOnTrust(after) > countOnTrust(before)) return false;
-  const [old, left] = [gatesOf(before), gatesOf(after)];
-  const countIn = (gates: typeof old, { check, rule }: (typeof old)[0]): number =>
-    gates.filter((it) => it.check === check && it.rule === rule).length;
+/** Whether a failure is gone, and the checks that had run ask nothing new, except for a key's column. */
+function isFixed(finding: ReportedFinding, before: Outcome, after: Outcome): boolean {
+  const growthOfKind = ({ check, rule }: ReportedFinding): number =>
+    growthOf(before, after, (it) => it.isGate && it.check === check && it.rule === rule);
   const hadRun = (id: string): boolean =>
     before.isComputed || id === "exact" || id === finding.check;
-  const inPlace = left.filter((it) => it.check === finding.check && it.line === finding.line);
+  const gates = after.findings.filter(({ isGate }) => isGate);
+  const inPlace = gates.filter((it) => it.check === finding.check && it.line === finding.line);
   const isLeft = inPlace.some((it) => diagnosticKey(it) === diagnosticKey(finding));
   return (
     !isLeft &&
-    countIn(left, finding) < countIn(old, finding) &&
-    left.every(
-      (it) =>
-        !hadRun(it.check) ||
-        it.asks?.attribute === "column" ||
-        countIn(left, it) <= countIn(old, it),
+    growthOfKind(finding) < 0 &&
+    gates.every(
+      (it) => !hadRun(it.check) || it.asks?.attribute === "column" || growthOfKind(it) <= 0,
     )
-  );
-}
-
-/** A rewrite that raises this count has only silenced a rule. */
-export function countOnTrust({ notChecked }: DesignVerdict): number {
-  return notChecked.filter(({ rule }) => RULE_MESSAGES[rule]?.isOnTrust === true).length;
-}
-
-function gatesOf({ checks }: DesignVerdict): ReportedFinding[] {
-  return checks.flatMap(({ id, label, faults }) =>
-    faults.filter(({ isGate }) => isGate).map((it) => ({ ...it, check: id, label })),
   );
 }

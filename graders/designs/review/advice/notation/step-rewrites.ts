@@ -8,6 +8,7 @@ import {
   isDurableWrite,
   stepOf,
 } from "../../../design/design.ts";
+import { limitOfOtherWay, stalenessLimit } from "../../../rules/freshness/staleness-limit.ts";
 import {
   messageIn,
   printMessage,
@@ -147,7 +148,7 @@ export function* patternRewrites(failure: Failure, hop: Hop): Generator<Rewrite>
   if (verb === "read") {
     if (!LOAD_CHECKS.includes(failure.finding.check)) return;
     for (const cache of isCacheRead(hop) ? [from] : [boxOf("cache") ?? "Redis", from]) {
-      for (const ttl of ["1m", "1s"]) {
+      for (const ttl of ttlsFor(failure, hop)) {
         const fill = `  ${from}->>${cache}: write ${data} [ttl=${ttl}]`;
         const lookup = `${from}->>${cache}: read ${data}`;
         yield replacing(line, lookup, "opt miss", `  ${text}`, fill, "end");
@@ -164,7 +165,11 @@ export function* patternRewrites(failure: Failure, hop: Hop): Generator<Rewrite>
   const stored = routeOf(failure, hop)?.hops.findLast(
     (it) => it.line < (send ?? hop).line && it.verb === "write" && isDurableWrite(it),
   );
-  if (send && stored) {
+  // A second relay from the same store would be the outbox that the design already has.
+  const hasRelay = routeOf(failure, hop)?.hops.some(
+    (it) => it.verb === "send" && it.from === stored?.to,
+  );
+  if (send && stored && !hasRelay) {
     const [write, relay] = [
       stepLine(failure, stored),
       `${idOf(stored.to)}-)${idOf(send.to)}: relay`,
@@ -193,6 +198,18 @@ export function* patternRewrites(failure: Failure, hop: Hop): Generator<Rewrite>
     yield replacing(line, withAttribute(text, part, "route", "salted"));
   }
   if (failure.finding.rule === "needless-wait") yield replacing(line, text.replace("->>", "-)"));
+}
+
+/** The TTLs to try for a new cache. None exceeds the problem's limit, even in an edition that does not check that limit. */
+function ttlsFor(failure: Failure, read: Hop): string[] {
+  const { blueprint } = failure;
+  const route = routeOf(failure, read);
+  const fresh =
+    route &&
+    (stalenessLimit(blueprint, route, read.name) ?? limitOfOtherWay(blueprint, route, read.name));
+  const limitSeconds = fresh === undefined ? Infinity : blueprint.value(fresh.within);
+  if (limitSeconds >= 60) return ["1m", "1s"];
+  return limitSeconds > 2 ? [`${Math.floor(limitSeconds / 2)}s`, "1s"] : ["1s"];
 }
 
 function idOf({ name }: Hop["to"]): string {

@@ -11,7 +11,7 @@ const NO_SIZE = { machines: "", shards: "", copies: "" };
 
 /** A box's row with another size, partition key, kind or number of regions. */
 export function* boxRewrites(failure: Failure, box: Box): Generator<Rewrite> {
-  const { subject, sheet, blueprint, ours, source } = failure;
+  const { subject, sheet, source } = failure;
   const row = readTableLines(sheet.design?.boxes ?? []).find(({ line }) => line === box.line);
   const cells = splitRow(source.get(box.line) ?? "");
   if (row === undefined || cells === undefined) return;
@@ -30,16 +30,22 @@ export function* boxRewrites(failure: Failure, box: Box): Generator<Rewrite> {
   };
   if (failure.finding.check !== "shardKeys") yield resized({});
   if (subject.task.regions !== undefined) yield resized({ regions: "all" });
-  const held = blueprint.heldBy(box);
-  const ourKinds = new Set(
-    ours.hops
-      .filter(({ name, to }) => held.has(name) && to.capacity.role === box.capacity.role)
-      .map(({ to }) => to.kind),
-  );
   if (box.shardKey !== "")
     for (const key of partitionKeysFor(subject, sheet, box.name).slice(0, 4))
       yield resized({ "shard key": key });
-  for (const kind of ourKinds) if (kind !== box.kind) yield resized({ kind });
+  for (const kind of otherKindsFor(failure, box)) yield resized({ kind });
+}
+
+/** The other kinds of box in which our design keeps all of a box's data. A kind that suits only some would harm the rest. */
+function otherKindsFor({ blueprint, ours }: Failure, box: Box): string[] {
+  const held = blueprint.heldBy(box);
+  const steps = ours.hops.filter(
+    ({ name, to }) => held.has(name) && to.capacity.role === box.capacity.role,
+  );
+  const suitsAll = (kind: string): boolean =>
+    steps.every(({ name }) => steps.some((it) => it.name === name && it.to.kind === kind));
+  const kinds = new Set(steps.map(({ to }) => to.kind));
+  return [...kinds].filter((kind) => kind !== box.kind && suitsAll(kind));
 }
 
 /** A table that the failure names, with one more index or column. Only for a table in one line. */

@@ -36,7 +36,7 @@ test.for([
       ["read images"],
     ],
     idea: "object storage",
-    kept: /posts by user_id, followers by followerID[^]*write posts \[key=caller/,
+    kept: /posts by user_id, followers by userID[^]*write attempts \[key=caller.*\n.*write posts /,
   },
 ])(
   "suggestions lead a first $slug to a pass, in the user's names",

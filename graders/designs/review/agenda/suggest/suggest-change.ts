@@ -1,6 +1,5 @@
-import type { Blueprint } from "../../../calculate/blueprint.ts";
 import type { Choice } from "../../../design/choice.ts";
-import { isAwaited, stepOf } from "../../../design/design.ts";
+import { type Hop, isAwaited, stepOf } from "../../../design/design.ts";
 import { type OpenQuestion, withEdits } from "../../../design/open-question.ts";
 import { withAttribute } from "../../../sheet/drawing/step-label.ts";
 import { TYPED } from "../../../sheet/edit/dialect.ts";
@@ -9,15 +8,20 @@ import { appendToSection, editAsLf, lineAt } from "../../../sheet/edit/edit-line
 import { withoutStaleAnswers } from "../../../sheet/edit/edit-tables.ts";
 import { readSheet } from "../../../sheet/edit/read-board.ts";
 import { columnsOf } from "../../../sheet/line/own-names.ts";
-import { earlyChecks } from "../../advice/early-checks.ts";
 import type { ReportedFinding } from "../../advice/findings.ts";
+import {
+  countOnTrust,
+  fixGate,
+  flawOf,
+  type Goal,
+  growthOf,
+  type Outcome,
+} from "../../advice/fix-gate.ts";
 import { borrowedSteps } from "../../advice/notation/borrowed-steps.ts";
-import { countOnTrust, rewritesFor } from "../../advice/notation/find-notation.ts";
+import { rewritesFor } from "../../advice/notation/find-notation.ts";
 import { type Failure, NEW_JOB, type Rewrite, sourceOf } from "../../advice/notation/rewrite.ts";
 import { patternRewrites, SAFE_VALUES } from "../../advice/notation/step-rewrites.ts";
 import { calculateSheet } from "../../verdict/calculate-sheet.ts";
-import type { DesignVerdict } from "../../verdict/design-verdict.ts";
-import { judgeDesign } from "../../verdict/judge-design.ts";
 import { calculateOurs } from "../../verdict/our-design.ts";
 import type { Subject } from "../../verdict/subject.ts";
 import { isAboutMeaning, type OpenItem } from "../open-items.ts";
@@ -49,12 +53,6 @@ interface Candidate extends SuggestedChange {
   readonly trim?: (works: (sheet: string) => boolean) => string;
 }
 
-interface Outcome extends DesignVerdict {
-  /** The design as it is written, without kata's assumptions. */
-  readonly blueprint: Blueprint;
-  readonly findings: readonly ReportedFinding[];
-}
-
 /** The limit for answers, and again for rewrites. Each try takes a whole verdict. */
 const MAX_TRIES = 10;
 /** Answers that may be untrue of the data or the boxes. They are offered only where our design gives them. */
@@ -68,19 +66,23 @@ export function suggestChange(
 ): SuggestedChange | undefined {
   if (subject.format.dialect !== TYPED) return undefined;
   const text = sheet.replaceAll("\r\n", "\n");
-  const before = outcomeOf(subject, text, item);
+  const passesGate = fixGate(subject, readSheet(text).worksheet);
   const tried = new Set([text]);
   for (const { trim, ...change } of changesFor(subject, text, item)) {
     let changedSheet = withoutStaleAnswers(text, change.changedSheet);
     if (tried.has(changedSheet)) continue;
     tried.add(changedSheet);
-    const after = outcomeOf(subject, changedSheet, item);
-    if (!settles(item, change, before, after)) continue;
-    const works = (smaller: string): boolean => {
-      const outcome = outcomeOf(subject, smaller, item);
-      return settles(item, change, before, outcome) && !addsFlaw(outcome, [before, after]);
-    };
-    if (trim) changedSheet = trim(works);
+    const goal = goalOf(subject, item, change);
+    const whole = passesGate(readSheet(changedSheet).worksheet, goal);
+    if (whole === undefined) continue;
+    if (trim) {
+      const isReached = (before: Outcome, after: Outcome): boolean =>
+        goal.isReached(before, after) && !addsFlaw(after, [before, whole]);
+      const works = (smaller: string, isDraft = true): boolean =>
+        passesGate(readSheet(smaller).worksheet, { ...goal, isReached, isDraft }) !== undefined;
+      const least = withoutStaleAnswers(text, trim(works));
+      if (least !== changedSheet && works(least, false)) changedSheet = least;
+    }
     const idea = ideaOf(
       calculateSheet(subject, readSheet(text).worksheet),
       calculateSheet(subject, readSheet(changedSheet).worksheet),
@@ -162,58 +164,24 @@ function findingOf(item: OpenItem): ReportedFinding | undefined {
   return failure ? { ...failure.finding, challenge: findings[0]?.challenge ?? "" } : findings[0];
 }
 
-function outcomeOf(subject: Subject, text: string, item: OpenItem): Outcome {
-  const sheet = readSheet(text).worksheet;
-  const skipsIncidents = !item.findings.some(({ check }) => check.startsWith("incident."));
-  const verdict = judgeDesign(subject, sheet, { skipsIncidents });
-  const early = verdict.isComputed
-    ? []
-    : earlyChecks(subject.format, verdict, calculateSheet(subject, sheet));
-  const findings = [...verdict.checks, ...early].flatMap(({ id, label, faults }) =>
-    faults.map((it) => ({ ...it, check: id, label })),
-  );
-  return { ...verdict, findings, blueprint: blueprintFor(subject, sheet) };
-}
-
-/** A change may raise questions. It may uncover a failure only by completing a request, or by borrowing from our design. */
-function settles(
-  item: OpenItem,
-  change: SuggestedChange,
-  before: Outcome,
-  after: Outcome,
-): boolean {
-  if (after.problems.length > 0) return false;
-  // A pass allows one claim on the user's word, which beats replacing more of their design.
-  const maxOnTrust = Math.max(countOnTrust(before), change.borrows === "steps" ? 1 : 0);
-  if (before.isComputed && (!after.isComputed || countOnTrust(after) > maxOnTrust)) return false;
-  const growth = (isCounted: (it: ReportedFinding) => boolean): number =>
-    after.findings.filter(isCounted).length - before.findings.filter(isCounted).length;
-  if (!change.borrows && growth(({ rule }) => rule === "confirm-shard-key") > 0) return false;
-  const flaws = item.findings.map(flawOf);
-  if (item.kind === "trace") {
-    const { hops = [] } = after.blueprint.route(item.request) ?? {};
+/** A change must settle the item. It may raise questions, but only a borrowed part may ask for a partition key. */
+function goalOf(subject: Subject, item: OpenItem, { borrows }: SuggestedChange): Goal {
+  const isReached = (before: Outcome, after: Outcome): boolean => {
+    if (!borrows && growthOf(before, after, ({ rule }) => rule === "confirm-shard-key") > 0)
+      return false;
+    if (item.kind !== "trace") {
+      const flaws = item.findings.map(flawOf);
+      return flaws.length === 0 || growthOf(before, after, (it) => flaws.includes(flawOf(it))) < 0;
+    }
+    const hopsIn = ({ sheet }: Outcome): readonly Hop[] =>
+      blueprintFor(subject, sheet).route(item.request)?.hops ?? [];
+    const hops = hopsIn(after);
     const isDrawn = item.isBegun && hops.some((hop) => stepOf(hop) === item.step);
-    const hasGrown = hops.length !== before.blueprint.route(item.request)?.hops.length;
     const works = !after.missedGates.includes(`request.${item.request}`);
-    if (!isDrawn && !(works && hasGrown)) return false;
-  } else if (flaws.length === 0) return true;
-  else if (growth((it) => flaws.includes(flawOf(it))) >= 0) return false;
-  const mustHold = ({ check }: ReportedFinding): boolean =>
-    (before.isComputed && !change.borrows) || check === findingOf(item)?.check;
-  return after.findings
-    .filter(
-      (it) => isFailure(it) && mustHold(it) && (before.isComputed || it.challenge === undefined),
-    )
-    .every((left) => growth((it) => isFailure(it) && flawOf(it) === flawOf(left)) <= 0);
-}
-
-/** The same for a failure and for the question that would lead to it. */
-function flawOf({ check, rule, assumes, ifNone, asks }: ReportedFinding): string {
-  return `${check} ${assumes?.breaks.rule ?? ifNone?.rule ?? asks?.attribute ?? rule}`;
-}
-
-function isFailure({ isGate, isQuestion }: ReportedFinding): boolean {
-  return isGate && isQuestion !== true;
+    return isDrawn || (works && hops.length !== hopsIn(before).length);
+  };
+  // A pass allows one claim on the user's word, which beats replacing more of their design.
+  return { check: findingOf(item)?.check, maxOnTrust: borrows === "steps" ? 1 : 0, isReached };
 }
 
 /** Sorts the answers: what our design does at the same step, then the usual remedies, then the rest. */

@@ -1,0 +1,100 @@
+import { expect, test } from "vitest";
+import { PACKAGE_ROOT } from "../../../files/package-root.ts";
+import { defaultSubject } from "../../../fixtures/default-subject.ts";
+import { designFiles, sheetWith, SYSTEM_SLUGS } from "../../../fixtures/played-round.ts";
+import { seededNumber } from "../../../rounds/design/choose-follow-up.ts";
+import { gradeWorksheet } from "../../../worksheets/grade-worksheet.ts";
+import { reviewWorksheet } from "../../../worksheets/review-worksheet.ts";
+import { loadSystem } from "../../authoring/open/load-system.ts";
+import { withEdits } from "../../design/open-question.ts";
+import { type Worksheet, parseWorksheet } from "../../sheet/document/parse-worksheet.ts";
+import type { System } from "../../task/system.ts";
+import { agendaOf } from "../agenda/agenda.ts";
+import { suggestChange } from "../agenda/suggest/suggest-change.ts";
+import type { WorksheetReport } from "../points/worksheet-report.ts";
+import { calculateSheet } from "../verdict/calculate-sheet.ts";
+import { findingsOf } from "./findings.ts";
+import { fixGate } from "./fix-gate.ts";
+
+const SEED = 1;
+const SAMPLE_SIZE = 6;
+const WRONG_DESIGNS = SYSTEM_SLUGS.flatMap((slug) =>
+  designFiles(slug)
+    .filter((file) => file.startsWith("wrong-designs/"))
+    .map((file) => ({ slug, file, rank: seededNumber(SEED, slug + file) })),
+);
+const SAMPLE = WRONG_DESIGNS.toSorted((a, b) => a.rank - b.rank).slice(0, SAMPLE_SIZE);
+
+function grade(system: System, text: string): WorksheetReport {
+  return gradeWorksheet(system, parseWorksheet(text), { hints: false, threshold: 60 });
+}
+
+/** What fails a design or costs points, each as its check and its message's ID. */
+function flawsIn({ design }: WorksheetReport): string[] {
+  return design!.checks.flatMap(({ id, faults }) =>
+    faults.filter(({ isQuestion }) => !isQuestion).map(({ rule }) => `${id} ${rule}`),
+  );
+}
+
+/** The sheet after the first fix in place that the terminal offers, and after the board's fix of its first failure. */
+function fixesOf(system: System, text: string, report: WorksheetReport) {
+  const sheet = parseWorksheet(text);
+  const subject = defaultSubject(system);
+  const fixes: { face: string; flaw: string; fixed: string }[] = [];
+  const toDo = reviewWorksheet(system, sheet, report).toDo.find(
+    (it) => it.check !== undefined && it.replacesLines?.[0] !== undefined,
+  );
+  if (toDo !== undefined) {
+    const lines = toDo.notation!.join("\n");
+    const edits = toDo.replacesLines!.map((line, at) => ({ line, text: at > 0 ? "" : lines }));
+    fixes.push({
+      face: "terminal",
+      flaw: `${toDo.check} ${toDo.rule}`,
+      fixed: withEdits(text, edits),
+    });
+  }
+  const calculation = calculateSheet(subject, sheet);
+  const findings = findingsOf(report.design!, calculation, subject.format);
+  const items = agendaOf(subject, report, calculation, findings).flatMap((it) => it.items);
+  const item = items.find(({ kind }) => kind === "failure");
+  const change = item && suggestChange(subject, text, item);
+  if (item !== undefined && change !== undefined) {
+    const { check, rule } = item.findings[0]!;
+    fixes.push({ face: "board", flaw: `${check} ${rule}`, fixed: change.changedSheet });
+  }
+  return fixes;
+}
+
+test("a fix for a wrong design clears its flaw, adds no other, and loses no points", () => {
+  const faces: string[] = [];
+  for (const { slug, file } of SAMPLE) {
+    const system = loadSystem(PACKAGE_ROOT, slug);
+    const text = sheetWith(system, file);
+    const before = grade(system, text);
+    for (const { face, flaw, fixed } of fixesOf(system, text, before)) {
+      const after = grade(system, fixed);
+      const growthOf = (counted: string): number =>
+        flawsIn(after).filter((it) => it === counted).length -
+        flawsIn(before).filter((it) => it === counted).length;
+      const name = `${face}: ${slug}/${file}`;
+      const added = flawsIn(after).filter((it) => growthOf(it) > 0);
+      expect.soft(growthOf(flaw), name).toBeLessThan(0);
+      expect.soft(added, name).toEqual([]);
+      expect.soft(after.design!.credit, name).toBeGreaterThanOrEqual(before.design!.credit);
+      faces.push(face);
+    }
+  }
+  for (const face of ["terminal", "board"])
+    expect(faces.filter((it) => it === face).length, face).toBeGreaterThan(SAMPLE_SIZE / 4);
+}, 120_000);
+
+test("a change that reaches its goal is refused if it adds a dual write", () => {
+  const system = loadSystem(PACKAGE_ROOT, "twitter");
+  const text = sheetWith(system, "answer.md");
+  const passesGate = fixGate(defaultSubject(system), parseWorksheet(text));
+  const goal = { check: undefined, isReached: () => true };
+  const withStep = (step: string): Worksheet =>
+    parseWorksheet(text.replace(/Tweets DB-\)Kafka: relay.*/, step));
+  expect(passesGate(withStep("Tweets DB-)Kafka: relay"), goal)).toBeDefined();
+  expect(passesGate(withStep("Tweet service->>Kafka: send [ack=stored]"), goal)).toBeUndefined();
+});
