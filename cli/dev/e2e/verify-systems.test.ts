@@ -18,7 +18,7 @@ const NOT_A_LEVEL =
   /^.*[/\\]([\w-]+)[/\\]walk-through\.md:\d+: This stage is not a level.*\n(?: .*\n)*/gm;
 
 // This is the proof of our systems. The limit only ends a hang.
-test("at least 30 systems have no findings, 12 wrong worksheets each, and 130 levels in all", async () => {
+test("at least 30 systems have no findings, 12 wrong worksheets each, and 135 levels in all", async () => {
   const { stdout, ...rest } = await runCli(awkwardFolder(), ["worksheet", "verify"]);
   expect(stdout.replace(NOT_A_LEVEL, "")).toMatch(
     /^(✓ \S+ +\d+ estimates, (1[2-9]|[2-9]\d) wrong .*\n){30,}$/,
@@ -29,7 +29,7 @@ test("at least 30 systems have no findings, 12 wrong worksheets each, and 130 le
     outlineOf(readWalkThroughFile(file) ?? ""),
   );
   const others = [...stdout.matchAll(NOT_A_LEVEL)].map(([, slug]) => slug!);
-  expect(stages.length - others.length).toBeGreaterThanOrEqual(130);
+  expect(stages.length - others.length).toBe(135);
   expect(others.filter((slug) => MAIN_SYSTEMS.includes(slug)).length).toBeLessThanOrEqual(3);
 }, 1_800_000);
 
