@@ -1,5 +1,6 @@
 import { join } from "node:path";
 import { invalidFile } from "../designs/task/definition-error.ts";
+import { taskOfBegunLevel } from "../designs/task/editions/task-in-edition.ts";
 import {
   readWalkThroughFile,
   folderOf,
@@ -14,14 +15,19 @@ import { renderBlank } from "./render-markdown.ts";
 
 /**
  * Computes a system's walk-through. Undefined if it has none.
+ * @param edition that of a level's stored worksheet
  * @throws KataError `definition-invalid`
  */
-export function openWalkThrough(workspace: string, system: System): WalkThrough | undefined {
+export function openWalkThrough(
+  workspace: string,
+  system: System,
+  edition?: number,
+): WalkThrough | undefined {
   const { slug, design: task } = system;
   const file = findSystem(workspace, slug);
   const text = readWalkThroughFile(file);
   if (text === undefined || task === undefined) return undefined;
-  const play = playScript(text, system, task, renderBlank);
+  const play = playScript(text, system, taskOfBegunLevel(task, edition), renderBlank);
   if (!Array.isArray(play)) return presentPlay(play);
   throw invalidFile(slug, join(folderOf(file), WALK_THROUGH_FILE), play);
 }

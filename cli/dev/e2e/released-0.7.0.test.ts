@@ -1,5 +1,7 @@
 import { join } from "node:path";
 import { describe, expect, test } from "vitest";
+import { progressAfter } from "../../ui/walk-through/progress.ts";
+import { readWalkThroughRecords } from "../../workspace/adapter/designs/walk-through-records.ts";
 import { Assistant } from "./assistant.ts";
 import { including } from "./including.ts";
 import { ReleasedHome } from "./released-home.ts";
@@ -36,6 +38,8 @@ describe("reading what 0.7.0 stored", () => {
 
   test("a level is still solved", async () => {
     const stage = "the-sale-is-over";
+    const record = readWalkThroughRecords(join(home.dir, "practice"))("url-shortener");
+    expect(progressAfter(record.actions).stages.get(stage)).toMatchObject({ solved: "helped" });
     const file = `worksheets/walk-throughs/url-shortener/${stage}/level.md`;
     expect(await home.ask("grade", file)).toMatchObject({ stage, isSolved: true });
   });

@@ -65,7 +65,7 @@ export function writeLevel(
   return EXIT.ok;
 }
 
-/** Grades a worksheet by its level's goals alone. @throws KataError `worksheet-unreadable` */
+/** Grades a worksheet by its level's goals alone, in the edition that it states. @throws KataError `worksheet-unreadable` */
 export function gradeLevel(
   ctx: CliContext,
   system: System,
@@ -74,7 +74,9 @@ export function gradeLevel(
   isJson = false,
 ): ExitCode {
   const shown = pathFrom(ctx.cwd, file);
-  const { stages = [] } = openWalkThrough(findWorkspace(ctx.cwd), system) ?? {};
+  const sheet = readWorksheetText(file, shown);
+  const edition = parseWorksheet(sheet).front?.edition;
+  const { stages = [] } = openWalkThrough(findWorkspace(ctx.cwd), system, edition) ?? {};
   const at = stages.findIndex(({ id }) => id === stage);
   const { level, title } = stages[at] ?? {};
   if (level === undefined)
@@ -82,12 +84,7 @@ export function gradeLevel(
       file: shown,
       why: `${system.slug} has no level "${stage}"`,
     });
-  const {
-    calculation: _,
-    whole: _whole,
-    items,
-    ...verdict
-  } = judge(system, level, readWorksheetText(file, shown));
+  const { calculation: _, whole: _whole, items, ...verdict } = judge(system, level, sheet);
   const { isSolved, goals, dollarsPerMonth, ourDollarsPerMonth } = verdict;
   // Any other file may be somebody else's work.
   if (isSolved && isSamePath(file, levelFile(ctx, system, stage))) logSolved(ctx, system, stage);
