@@ -97,8 +97,11 @@ test("the last hint makes our change, which counts as help and can be undone", a
   expect(isSolved()).toBe(false);
 });
 
-test("a draft is dropped once its level starts from another design", () => {
-  keepDraft("uber", RACE, "old start", "draft");
-  expect(readDraft("uber", RACE, "old start")).toBe("draft");
-  expect(readDraft("uber", RACE, "new start")).toBe("new start");
+test("a draft is dropped once its level starts from another design, and not for a new edition", () => {
+  const start = ours.stages.find(({ id }) => id === RACE)!.level!.sheet;
+  const older = start.replace("edition: 5", "edition: 4").replace("One step per line", "Steps");
+  keepDraft("uber", RACE, older, "draft");
+  expect(readDraft("uber", RACE, start)).toBe("draft");
+  const changed = start.replace("write trips", "read trips");
+  expect(readDraft("uber", RACE, changed)).toBe(changed);
 });
