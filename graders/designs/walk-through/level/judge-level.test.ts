@@ -110,6 +110,18 @@ test.for([
   expect(judge(level.sheet.replace(old, edit)).isSolved).toBe(isSolved);
 });
 
+test("a level about logic asks for it once the request is redrawn, and one pick solves it", () => {
+  const { level, judge } = TWITTER[5]!;
+  expect(judge(level.sheet).items.map(({ kind }) => kind)).toEqual(["failure"]);
+  const redrawn = level.solvedSheet.replace("celebrity=pull", "");
+  expect(judge(redrawn)).toMatchObject({
+    isSolved: false,
+    items: [{ kind: "choose", says: { rule: "ask-task-question" } }],
+  });
+  const picked = redrawn.replace("write feeds []", "write feeds [except=largest]");
+  expect(judge(picked).isSolved).toBe(true);
+});
+
 test("data that a fix reads must be written", () => {
   const { stage, judge } = levelsOf("fraud-detection")[0]!;
   const sheet = levelSheet(stage, stage.kept.judged.draft).replace(/.*write profiles.*\n/g, "");

@@ -27,7 +27,12 @@ export interface Withheld {
   /** The columns and indexes of each table, as written. */
   readonly tables: readonly { name: string; shown: string[]; hidden: string[] }[];
   /** The steps that are shown without some of their attributes. */
-  readonly steps: readonly { shown: string; written: string }[];
+  readonly steps: readonly {
+    shown: string;
+    written: string;
+    /** The step's diagram, if it hides the logic that the level teaches. Once that diagram is edited, kata asks instead. */
+    diagram?: readonly string[] | undefined;
+  }[];
 }
 
 /** What the judge has learned from the stage and its listed fixes. Faults are named by their keys. */

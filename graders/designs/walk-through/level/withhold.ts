@@ -3,6 +3,7 @@ import { messageIn, withMessage } from "../../sheet/drawing/step-label.ts";
 import { tableName } from "../../sheet/tables/match-entities.ts";
 import { nameOfTable } from "../draft.ts";
 import type { StageScene } from "../play-script.ts";
+import { valuesOf } from "../script.ts";
 import type { Withheld } from "./level.ts";
 
 /* Our tables and our API are those of the finished design, so they name the fixes of later stages. */
@@ -32,7 +33,11 @@ export function splitTables({ judged, fixes }: StageScene): Withheld["tables"] {
 }
 
 /** Hides the IDs of a question's options, which mean nothing to a learner, and `key=none`, which names the fix. */
-export function splitSteps({ judged: { draft, subject } }: StageScene): Withheld["steps"] {
+export function splitSteps({ section, judged }: StageScene): Withheld["steps"] {
+  const { draft, subject } = judged;
+  const isTaught = ([name]: readonly [string, string]): boolean =>
+    subject.task.logic?.[name] !== undefined &&
+    valuesOf(section, "fails").includes(`question.${name}`);
   const isShown = ([name, value]: readonly [string, string]): boolean =>
     value !== "none" && subject.task.retiredQuestions?.[name] === undefined;
   const steps = [...draft.diagrams.values()].flat();
@@ -46,12 +51,27 @@ export function splitSteps({ judged: { draft, subject } }: StageScene): Withheld
       comment,
     }));
     // The judge could not tell two equal lines apart.
-    return steps.includes(shown) ? [] : [{ shown, written }];
+    if (steps.includes(shown)) return [];
+    if (!messageIn(written).parts.some(({ pairs }) => pairs?.some(isTaught)))
+      return [{ shown, written }];
+    const diagram = [...draft.diagrams.values()].find((it) => it.includes(written));
+    return [{ shown, written, diagram }];
   });
 }
 
 /** Restores the hidden attributes of the steps that the learner has not edited. */
 export function withWrittenSteps(sheet: string, { steps }: Withheld): string {
+  const whole = restored(sheet, steps);
+  const unindented = whole.replace(/\s*\n\s*/g, "\n");
+  const isUnedited = (diagram: readonly string[]): boolean =>
+    unindented.includes(["sequenceDiagram", ...diagram, "```"].join("\n"));
+  return restored(
+    sheet,
+    steps.filter(({ diagram }) => diagram === undefined || isUnedited(diagram)),
+  );
+}
+
+function restored(sheet: string, steps: Withheld["steps"]): string {
   return sheet.replace(/\S.*\S/g, (line) => steps.find((it) => it.shown === line)?.written ?? line);
 }
 
