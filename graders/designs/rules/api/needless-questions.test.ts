@@ -43,6 +43,14 @@ describe("an input", () => {
     expect(rulesFor("uber", "requestRide", api)).toEqual(rules);
   });
 
+  it("is offered as the idempotency key if it numbers the client's requests", () => {
+    const api = "POST /v1/tweets {deviceSeq, content, price} -> 201 {tweetID}";
+    const { checks } = gradeChanged("twitter", { api }).design!;
+    const [question] = checks.find(({ id }) => id === "api.postTweet")!.faults;
+    const answers = question!.choices!.map(({ answer }) => answer);
+    expect(answers).toEqual(["deviceSeq", "elsewhere", "none of these"]);
+  });
+
   it("need not be repeated in each message of a socket", () => {
     const edit = "socket sendOp {opId, baseSequenceNumber, mutation}";
     const ask = (api: string) => rulesFor("collaborative-editor", "submitEdit", api);

@@ -1,8 +1,8 @@
 import { isLookalike, purposeOf } from "../../text/field-purpose.ts";
 import { lastWord, nameWords } from "../../text/names.ts";
-import { mayStandFor } from "../../text/value-kind.ts";
+import { mayStandFor, valueKindOf } from "../../text/value-kind.ts";
 import type { Field } from "./read-fields.ts";
-import { CURSOR, namesOf, PAGE_SIZE, type Role } from "./roles.ts";
+import { CURSOR, IDEMPOTENCY_KEY, namesOf, PAGE_SIZE, type Role } from "./roles.ts";
 
 /** Common last words of field names, as in `payment_status`. Their meaning is clear, so kata never guesses or asks that they fill another role. */
 const EVERYDAY = namesOf(
@@ -39,6 +39,8 @@ export function mayServeAs(role: string, field: string): boolean {
   if (role === PAGE_SIZE) return mayStandFor(field, "count");
   // `last` may be a number of items, or the last item seen.
   if (role === CURSOR && /^(?:last|max)$/i.test(field)) return true;
+  // A client can number its requests, so that the server recognizes a repeat by its number.
+  if (role === IDEMPOTENCY_KEY && valueKindOf(field) === "sequence") return true;
   if (!isLookalike(field) && ["limit", "option"].includes(purposeOf(field) ?? "")) return false;
   return mayStandFor(field, role === CURSOR ? "sequence" : role);
 }
