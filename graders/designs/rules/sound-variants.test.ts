@@ -43,6 +43,17 @@ test("messages that are stored for each recipient need no chat ID", () => {
   expect([api.points, dataModel.points]).toEqual([10, 10]);
 });
 
+test("a unique key on a user's idempotency keys does not replace the chat ID", () => {
+  const edits: [string, string][] = [
+    ["messages(chatID pk, seq pk, senderID fk,", "messages(messageID pk, seq, userID,"],
+    ["content, clientMessageID)", "content, clientMessageID, unique (userID, clientMessageID))"],
+  ];
+  const { checks } = gradeEdited("whatsapp", { edits }, OPTIONS).design!;
+  expect(checks.find(({ id }) => id === "tables")!.faults).toMatchObject([
+    { rule: "ask-table-column", params: { role: "chatID" } },
+  ]);
+});
+
 test("two conditional updates in one transaction need no holder if nothing takes a hold", () => {
   const book = `sequenceDiagram
     Rider->>Trip service: book

@@ -21,8 +21,8 @@ export function hasNaturalKey({ entity, table, roles }: Placement): boolean {
 
 /** Whether a column of the task is an ID that another key makes needless: a natural key, or a recipient in place of a chat. */
 export function isNeedlessId(column: Column, placements: readonly Placement[]): boolean {
-  const isReplacement = ({ columns: [name = ""] }: WrittenKey): boolean =>
-    mentions({ name }, column.unlessKeyedBy ?? []);
+  const isReplacement = ({ kind, columns: [name = ""] }: WrittenKey): boolean =>
+    kind !== "unique" && mentions({ name }, column.unlessKeyedBy ?? []);
   return placements.some(
     (it) =>
       (column === ownId(it.entity) && hasNaturalKey(it)) ||
