@@ -1,7 +1,6 @@
 import { useMemo, useState } from "react";
 import { type AgendaEntry, type Trials, withBases } from "../../../../graders/designs/index.ts";
-import { searchRun } from "../state/search-run.ts";
-
+import { trialsOn } from "../state/search-run.ts";
 import { useWhiteboard } from "../state/whiteboard.ts";
 
 interface Searched {
@@ -25,7 +24,7 @@ export function useAgendaWithBases(
 
   const challenges = run?.report.design?.challenges ?? [];
   const passed = challenges.filter(({ state }) => state === "passed").map(({ id }) => id);
-  const search = (): Searched => ({ opened, ids: passed, trials: searchRun(whiteboard).trials });
+  const search = (): Searched => ({ opened, ids: passed, trials: trialsOn(whiteboard) });
   const [searched, setSearched] = useState(search);
   // An edit leaves incidents unplayed for a moment, so a challenge that is not checked keeps its place.
   const open = challenges.filter(({ state }) => state === "failed" || state === "needs-answer");

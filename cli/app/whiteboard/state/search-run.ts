@@ -8,23 +8,29 @@ import {
 import type { Run } from "./run-sheet.ts";
 import type { Whiteboard } from "./whiteboard.ts";
 
-/** What a graded design withstands. */
-interface Search {
-  readonly blockedRuns: readonly BlockedRun[];
-  readonly trials: Trials;
+/* Searches what the board's design withstands, at most once for each grade. */
+
+const blockedByRun = new WeakMap<Run, readonly BlockedRun[]>();
+const trialsByRun = new WeakMap<Run, Trials>();
+
+/** The races, retries and crashes that the design survives. */
+export function blockedRunsOn({ run, subject, sheet }: Whiteboard): readonly BlockedRun[] {
+  const verdict = run?.report.design;
+  if (subject === undefined || !run || !verdict) return [];
+  const runs =
+    blockedByRun.get(run) ?? blockedRunsOf(subject, readSheet(sheet.text).worksheet, verdict);
+  blockedByRun.set(run, runs);
+  return runs;
 }
 
-const searches = new WeakMap<Run, Search>();
-
-/** Searches the board's design once for each grade. That costs several grades, so call it only to show a result. */
-export function searchRun({ run, subject, sheet }: Whiteboard): Search {
+/** What the design's passes rest on. That costs several more grades, so call it only to show a result. */
+export function trialsOn(whiteboard: Whiteboard): Trials {
+  const { run, subject, sheet } = whiteboard;
   const verdict = run?.report.design;
-  if (subject === undefined || !run || !verdict) return { blockedRuns: [], trials: new Map() };
-  const known = searches.get(run);
-  if (known !== undefined) return known;
-  const { worksheet } = readSheet(sheet.text);
-  const blockedRuns = blockedRunsOf(subject, worksheet, verdict);
-  const search = { blockedRuns, trials: searchTrials(subject, worksheet, verdict, blockedRuns) };
-  searches.set(run, search);
-  return search;
+  if (subject === undefined || !run || !verdict) return new Map();
+  const trials =
+    trialsByRun.get(run) ??
+    searchTrials(subject, readSheet(sheet.text).worksheet, verdict, blockedRunsOn(whiteboard));
+  trialsByRun.set(run, trials);
+  return trials;
 }

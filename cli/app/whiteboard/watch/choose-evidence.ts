@@ -16,7 +16,7 @@ import {
   scenariosOf,
   stringParams,
 } from "../../../../graders/designs/index.ts";
-import { searchRun } from "../state/search-run.ts";
+import { blockedRunsOn } from "../state/search-run.ts";
 import type { Whiteboard } from "../state/whiteboard.ts";
 
 /** One page of the tray. Its `id` is unique among a challenge's pages of that kind. */
@@ -123,8 +123,8 @@ export function traitsOf(page: EvidencePage, finding?: ReportedFinding): string[
 }
 
 function blockedPages(whiteboard: Whiteboard, id: string): EvidencePage[] {
-  return searchRun(whiteboard)
-    .blockedRuns.filter(({ challenge }) => challenge === id)
+  return blockedRunsOn(whiteboard)
+    .filter(({ challenge }) => challenge === id)
     .map((it) => ({ kind: "replay", id: `${it.check} ${it.line}`, replay: it, blocked: it }));
 }
 
