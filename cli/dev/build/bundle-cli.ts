@@ -35,6 +35,7 @@ const BUNDLED = [
   "react",
   "react-dom",
   "ts-fsrs",
+  "yaml",
   "zod",
 ];
 
