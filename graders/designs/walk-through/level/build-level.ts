@@ -9,7 +9,7 @@ import { incidentsOf } from "../focus.ts";
 import { monthlyDollars } from "../judge-sheet.ts";
 import type { FixScene, Scene, StageScene } from "../play-script.ts";
 import { valuesOf } from "../script.ts";
-import { faultKey, faultsOf } from "./faults.ts";
+import { type Fault, faultKey, faultsOf } from "./faults.ts";
 import { levelVerdict } from "./judge-level.ts";
 import { usualWords } from "./level-words.ts";
 import type { Criteria, Level } from "./level.ts";
@@ -27,7 +27,9 @@ const WHOLE_TASK = /^## (?:What it must do|Challenges)\n[^]*?(?=^##? )/gm;
 /** Makes a level of a stage, from the designs that are judged already. Otherwise returns the reason, for the author. */
 export function buildLevel(stage: StageScene, stages: readonly StageScene[]): Level | string {
   const { section, judged, findings, kept } = stage;
-  const computed = faultsOf(judged).map(({ key }) => key);
+  const computed = faultsOf(judged)
+    .filter((fault) => !isOnlyStated(fault, stage))
+    .map(({ key }) => key);
   if (valuesOf(section, "fails").length > 0 && !keysOf(stage).some((it) => computed.includes(it)))
     return "No rule finds its problem in the steps.";
   if (!isDrawable(kept, stage))
@@ -136,6 +138,13 @@ function isDrawable({ overrides, judged }: Scene, stage: StageScene): boolean {
     Object.entries(overrides).every(([id, value]) => stage.overrides[id] === value) &&
     Object.keys(judged.subject.task.questions).every(isTickKept)
   );
+}
+
+/** Whether a fault is a wrong answer to a question that kata never asks. Any edit of the step would drop that answer. */
+function isOnlyStated({ worst }: Fault, { judged }: StageScene): boolean {
+  const { retiredQuestions = {}, logic } = judged.subject.task;
+  const unasked = Object.keys(retiredQuestions).filter((id) => logic?.[id] === undefined);
+  return worst.rule === "wrong-answer" && unasked.some((id) => worst.check === `question.${id}`);
 }
 
 function keysOf({ findings, judged }: Scene): string[] {
