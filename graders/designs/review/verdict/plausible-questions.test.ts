@@ -85,6 +85,7 @@ test.each([
 test.each([
   ["SET lock:seatId NX EX 600", false],
   ["write locks [guard=atomic, ttl=10m]", false],
+  ["write userLocks [guard=atomic, ttl=10m]", true],
   ["write locks [ttl=10m]", true],
   ["write locks [guard=atomic, ttl=10m]\nBooking service->>Line store: delete locks", true],
 ])("after %j, kata has a question: %s", (lock, hasQuestion) => {

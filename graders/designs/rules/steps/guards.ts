@@ -30,7 +30,7 @@ export function raceAt(write: Hop, { request, hops }: Route, rival?: string): Fi
     ({ verb, name, to, attributes }) =>
       verb === "read" && name === write.name && to === write.to && attributes.guard === "version",
   );
-  const implied = isVersioned ? "version" : lockAmong(earlier);
+  const implied = isVersioned ? "version" : lockAmong(earlier, write);
   const { guard = isLocked ? "lock" : implied } = guarded.attributes;
   if (guard === undefined) return ask(guarded, "guard");
   if (isLocked) return undefined;
@@ -46,17 +46,23 @@ export function raceAt(write: Hop, { request, hops }: Route, rival?: string): Fi
 }
 
 /** `lock`, if one of these steps takes a lock by a write that only one request can win, and none releases that lock. */
-function lockAmong(steps: readonly Hop[]): "lock" | undefined {
+function lockAmong(steps: readonly Hop[], write: Hop): "lock" | undefined {
   const last = steps.findLast(
     (hop) =>
-      hop.verb === "write" &&
-      hop.branch === "always" &&
-      !isLocal(hop) &&
-      nameWords(hop.ownName ?? hop.name).some((word) => word === "lock" || word === "mutex"),
+      hop.verb === "write" && hop.branch === "always" && !isLocal(hop) && isLockFor(hop, write),
   );
   if (last === undefined || last.isDelete === true || last.isHandOff || goesOn(last))
     return undefined;
   return isGuarded(last) ? "lock" : undefined;
+}
+
+/** Whether a step's data is named as a lock, and not as one on other data: `userLocks` let two users take one seat. */
+function isLockFor(lock: Hop, write: Hop): boolean {
+  const words = nameWords(lock.ownName ?? lock.name);
+  const subjects = words.filter((word) => word !== "lock" && word !== "mutex");
+  if (subjects.length === words.length) return false;
+  const written = [write.name, write.ownName ?? ""].flatMap(nameWords);
+  return subjects.length === 0 || subjects.some((word) => written.includes(word));
 }
 
 /** The write whose guard decides a race. An unguarded insert defers to the update in the same transaction. */
