@@ -10,6 +10,11 @@ import type { Step } from "./step.mjs";
 /** Build step: bundles a worksheet's page with the grader, so that users need not install React. */
 export async function run(step: Step): Promise<void> {
   const { script, codeHash, style } = await bundlePage(step, "cli/app/single-file/main.tsx");
+  // The page gets a definition that is already checked, and zod would add 30 kB.
+  if (script.includes("--- zod "))
+    throw new Error(
+      "the whiteboard would include zod. Import only types from a file with schemas.",
+    );
   step.write(PAGE_SCRIPT, gzipSync(script));
   step.write(PAGE_CODE_HASH, codeHash);
   step.write(PAGE_STYLE, style);

@@ -3,7 +3,7 @@ import type { Plugin } from "rolldown";
 import { type PageAssets, policyHash } from "../../terminal/commands/design/page/page-assets.ts";
 import { BASE_STYLE, BOARD_LIBRARY_STYLE, FOR_BROWSERS, joinStyles } from "./browser-bundle.ts";
 import { bundle } from "./bundle.ts";
-import { licenseNotices, packageFolder } from "./bundled-packages.ts";
+import { licenseNotices } from "./bundled-packages.ts";
 import { BROWSER_CHECK } from "./browser-check.ts";
 import { selfUnpacking } from "./self-unpacking.ts";
 import { shrinkStyles } from "./shrink-styles.ts";
@@ -32,11 +32,8 @@ export async function bundlePage(
     { ...FOR_BROWSERS, input, plugins: [ALL_STAGES_AT_ONCE, FOR_BROWSERS.plugins] },
     { minify: true, codeSplitting: false, comments: false },
   );
-  const [{ code, imports, moduleIds }] = output;
+  const [{ code, imports }] = output;
   if (imports.length > 0) throw new Error(`${input} would need ${imports.join(", ")}`);
-  // A page gets definitions that are already checked, and zod would add 30 kB.
-  if (moduleIds.some((id) => packageFolder(id)?.endsWith("/zod")))
-    throw new Error(`${input} would include zod. Import only types from a file with schemas.`);
   const notices = withSharedTerms(licenseNotices(output)).replaceAll("*/", "* /");
   const stylePaths = [
     BOARD_LIBRARY_STYLE,
