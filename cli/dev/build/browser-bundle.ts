@@ -4,6 +4,7 @@ import type { InputOptions, Plugin } from "rolldown";
 import { WITHOUT_OUR_SIDE_EFFECTS } from "./bundled-packages.ts";
 import { dropReferenceTexts } from "./drop-reference-texts.ts";
 import { skipEntryPoints } from "./skip-entry-points.ts";
+import { trimParsers } from "./trim-parsers.ts";
 
 const SOURCE = "cli/app";
 /** The tokens and the shared parts, which every page gets. */
@@ -55,6 +56,7 @@ export const FOR_BROWSERS: InputOptions = {
     skipEntryPoints,
     dropReferenceTexts,
     dropUnusedComponents,
+    trimParsers,
     {
       name: "stand-ins",
       resolveId: {

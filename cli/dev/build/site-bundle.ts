@@ -4,6 +4,7 @@ import { type Bundle, bundle, writeServedBundle } from "./bundle.ts";
 import { WITHOUT_OUR_SIDE_EFFECTS } from "./bundled-packages.ts";
 import { dropJsonSchemas } from "./drop-json-schemas.ts";
 import { dropReferenceTexts } from "./drop-reference-texts.ts";
+import { dropStringFormats } from "./drop-string-formats.ts";
 import { NODE_ONLY, standIns } from "./site-stand-ins.ts";
 import { skipEntryPoints } from "./skip-entry-points.ts";
 import type { Step } from "./step.mjs";
@@ -23,7 +24,13 @@ export async function writeSiteBundle(
       tsconfig: resolve("cli/app/tsconfig.json"),
       transform: { define: { "process.env.NODE_ENV": '"production"' } },
       treeshake: WITHOUT_OUR_SIDE_EFFECTS,
-      plugins: [skipEntryPoints, dropReferenceTexts, dropJsonSchemas, standIns()],
+      plugins: [
+        skipEntryPoints,
+        dropReferenceTexts,
+        dropJsonSchemas,
+        dropStringFormats,
+        standIns(),
+      ],
       // Such an import still keeps its module out of what the first page loads.
       checks: { ineffectiveDynamicImport: false },
       ...input,
