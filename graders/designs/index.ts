@@ -169,7 +169,7 @@ export { storedIn } from "./rules/tables/stored-tables.ts";
 export { type ReportedFinding, findingsOf } from "./review/advice/findings.ts";
 export { basicsOf } from "./review/advice/basics.ts";
 export * from "./review/challenges/challenge-verdict.ts";
-export { editionWithTicks } from "./task/editions/task-in-edition.ts";
+export { editionWithTicks, hasTicks } from "./task/editions/task-in-edition.ts";
 export { amountText, loadSources } from "./calculate/load-sources.ts";
 export { type Loss, lossesOf } from "./review/advice/losses.ts";
 export { holdingsOf, remedyFor } from "./review/advice/remedies.ts";

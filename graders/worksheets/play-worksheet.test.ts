@@ -98,7 +98,7 @@ describe("nothing is played", () => {
   test.for([
     ["unfinished", cart.blankText()],
     ["unreadable", setPolicy(STORMING, "retries=often")],
-    ["needsSize", resized("| |").replace("edition: 4", "edition: 3")],
+    ["needsSize", resized("| |").replace(/^edition: \d+/m, "edition: 3")],
     ["overloaded", STORMING.replace(/^(\| Gateway +\|[^|]+\|)[^|]+/m, "$1 2 ")],
   ] as const)("on a sheet that is %s", ([kind, text]) =>
     expect(play(text)).toMatchObject({ kind }),

@@ -78,10 +78,14 @@ test("the list shows a walk-through's progress, and an edited copy is not the us
   });
 });
 
-test.each([3, 4])("a new sheet suits a group of edition %i", async (edition) => {
+test.each([
+  [3, 3],
+  [4, 5],
+  [5, 5],
+])("for a group of edition %i, a new sheet has edition %i", async (edition, ofSheet) => {
   const { name: folder, designs } = testWorkspace();
   changeGroupSettings(folder, { folder });
   writeGroupEdition(folder, edition);
   const { markdown } = await designs.open({ system, audience: "candidate" });
-  expect(markdown).toContain(`\nedition: ${edition}\n`);
+  expect(markdown).toContain(`\nedition: ${ofSheet}\n`);
 });

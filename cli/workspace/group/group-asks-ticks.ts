@@ -1,4 +1,4 @@
-import { isOutdated } from "../../../graders/designs/index.ts";
+import { hasTicks } from "../../../graders/designs/index.ts";
 import { warnIfDamaged } from "../../../graders/files/index.ts";
 import { findWorkspace } from "../../../graders/records/index.ts";
 import { readGroupEdition, readGroupSettings } from "../../../graders/study/index.ts";
@@ -9,5 +9,5 @@ export function groupAsksTicks(ctx: CliContext): boolean {
   const folder = warnIfDamaged(ctx, () => readGroupSettings(findWorkspace(ctx.cwd)))?.folder;
   if (folder === undefined || ctx.inBrowser) return false;
   const edition = warnIfDamaged(ctx, () => readGroupEdition(folder));
-  return edition !== undefined && isOutdated(edition);
+  return edition !== undefined && hasTicks(edition);
 }

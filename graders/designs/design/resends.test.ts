@@ -21,6 +21,6 @@ test.for([
       putTask: { mustFollow },
       put: `API->>DB: write rows [key=caller]\n${steps}`,
     });
-    expect(gates.some(({ rule }) => rule === "dual-write")).toBe(isLost);
+    expect(gates.some((it) => (it.ifNone ?? it).rule === "dual-write")).toBe(isLost);
   },
 );

@@ -50,8 +50,8 @@ test.each([
     "API->>Worker: []\nWorker->>Worker: write clicks",
   ],
   [
-    "API->>DB: write rows\nAPI->>RabbitMQ: send",
-    "| Bank | external |\n| RabbitMQ | queue |  |  |  |  |  |",
+    "API->>DB: write rows\nAPI->>Mail queue: send",
+    "| Bank | external |\n| Mail queue | queue |  |  |  |  |  |",
   ],
 ])("%j works once its proposal is confirmed", (put, exact) => {
   const { questions, missedGates } = judgeToy({ put });

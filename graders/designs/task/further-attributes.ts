@@ -191,7 +191,7 @@ export function attributeOf(
   if (conditions.flat().some((it) => "field" in it && it.field === name))
     return { ...ATTRIBUTES.column, ask: `Which of your fields or columns holds the ${name}?` };
   const question = questions[name];
-  const asked = logic[name];
+  const asked = Object.hasOwn(logic, name) ? logic[name] : undefined;
   if (asked !== undefined && question?.at === undefined)
     return { ask: asked.ask, choices: logicChoices(asked) };
   if (question?.at === undefined && name === RUNS) {

@@ -147,7 +147,7 @@ export const REQUEST_PARTS: readonly DescribedPart[] = [
     sinceEdition: SINCE_EDITION,
   }),
   part("Question about logic", LogicQuestion, {
-    ask: "The question.",
+    ask: "The question, as an interviewer would put it.",
     skill: "The skill that it tests.",
     at: "The steps that raise it. The first that matches takes the answer.",
     unless: "Designs that already show a correct answer, and are not asked.",

@@ -32,7 +32,7 @@ export function calculatedScenarios(
       const requests = coverage.in ?? challenge.requests;
       const routes = requests.flatMap((it) => blueprint.route(it) ?? []);
       if (id === "peak") scenarios.push(...busiestBox(routes, coverage, verdict));
-      if (id === "hotKey") scenarios.push(...hotKeys(calculation, coverage));
+      if (id === "hotKey") scenarios.push(...hotKeys(challenge, calculation));
       if (id === "latency" && routes.some(({ task }) => task?.maxLatency !== undefined))
         scenarios.push({ isLatency: true });
     }
@@ -76,12 +76,17 @@ function busiestBox(
   return reached.flatMap(({ name, use }) => (use === undefined ? [] : { box: name, share: use }));
 }
 
-function hotKeys({ blueprint }: Calculation, coverage: Coverage): TriedScenario[] {
+/** The problem's hot keys that the design reaches, and whose overload would break this challenge. */
+function hotKeys(challenge: Challenge, calculation: Calculation): TriedScenario[] {
+  const { blueprint } = calculation;
   const scenarios: TriedScenario[] = [];
   for (const { request, step, story } of blueprint.task.hotKeys) {
     const hop = blueprint.route(request)?.hops.find((it) => stepOf(it) === step);
-    if (hop === undefined || coverage.in?.includes(request) === false) continue;
-    if (coverage.data?.includes(hop.name) ?? true) scenarios.push({ title: story });
+    if (hop === undefined) continue;
+    const params = { box: hop.to.name, data: hop.name, perSecond: 0, limit: 0 };
+    const overload = { rule: "hot-key-reads", params, topic: "hotKey", line: hop.line } as const;
+    const owner = assignFinding(calculation, "hotKey", overload);
+    if (owner?.challenge.id === challenge.id) scenarios.push({ title: story });
   }
   return scenarios;
 }

@@ -40,6 +40,12 @@ test("a challenge whose parts are only drawn is left to explain, even if a part 
   expect(holdEnds!.toExplain!.answers).not.toEqual([]);
 });
 
+test("a hot key counts only for the challenge that it would break", () => {
+  const { viralLink, clicks } = ours("url-shortener");
+  expect(statementOf(viralLink!.tried!.at(-1)!)).not.toContain("same count");
+  expect(statementOf(clicks!.tried!.at(-1)!)).toContain("same count");
+});
+
 test("a question that only asks for a guard is answered by the replay of its race", () => {
   expect(ours("uber")["twoRiders"]!.basis).toBe("replayed");
 });
@@ -67,7 +73,7 @@ test("a challenge that its problem marks as untestable gives the reason", () => 
 test("assumed logic takes the green check, and an assumed setting does not", () => {
   const edits: [string, string][] = [
     [" [ack=after]", ""],
-    [" [except=largest]", ""],
+    [" [except=largest] add the ID to each follower's feed", ""],
   ];
   const { celebrity, serverDies } = ours("twitter", edits, 4);
   expect(celebrity!.basis).toBe("assumed");

@@ -130,7 +130,7 @@ describe("a second write", () => {
 
   test.each([
     ["Payments DB: write payments [state=done] + write ledger", "", []],
-    ["Ledger DB: write ledger", "", [fails("dual-write", { step: "write ledger" })]],
+    ["Ledger DB: write ledger", "", [{ rule: "ask-client-resends" }]],
     [
       "Ledger DB: write ledger",
       "Reconciler->>Payments DB: read payments [state=gaps]\nReconciler->>Ledger DB: write ledger",
