@@ -12,7 +12,11 @@ test.each([
 });
 
 test("a verdict that stands alone leaves out its points and open questions, but not the thin parts", () => {
-  const report = gradeChanged("distributed-cache", { api: "ping()" });
+  const report = gradeChanged(
+    "distributed-cache",
+    { questions: "warmUp: a, b", api: "ping()" },
+    { edition: 3 },
+  );
   const thin = "To pass, you also need at least half of the points for the API.";
   expect(verdictText(report)).toMatch(/^No verdict yet: [\d.]+ of 100\. Answer the .* above/);
   expect(verdictText(report, ["points", "openQuestions"])).toBe(`No verdict yet. ${thin}`);

@@ -21,6 +21,8 @@ test.for([
       putTask: { mustFollow },
       put: `API->>DB: write rows [key=caller]\n${steps}`,
     });
-    expect(gates.some((it) => (it.ifNone ?? it).rule === "dual-write")).toBe(isLost);
+    // A client that gives up loses the step, so kata asks whether this client does.
+    const ofLoss = ["dual-write", "ask-client-resends"];
+    expect(gates.some(({ rule }) => ofLoss.includes(rule))).toBe(isLost);
   },
 );
