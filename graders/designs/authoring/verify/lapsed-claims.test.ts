@@ -72,7 +72,7 @@ test("a task of an older edition verifies and opens, although kata accepts its f
 });
 
 test.each([
-  ["cache-not-filled", 4],
+  ["cache-not-filled", 5],
   ["no-such-rule", 2],
 ])("a claim of %s in edition %i must hold", async (rule, edition) => {
   const { findings, lapsed } = await verify(taskThatClaims(rule, edition).definition);
