@@ -71,10 +71,14 @@ test("a missing step is added in Review, which goes on to the challenges", () =>
   expect(openChallenge()[0]).not.toBe("Requests work");
 });
 
+const COMPARED = "The server compares the expiration time with the clock on every redirect.";
+
 function reviewExpiry(tables: string): () => string {
   const text = review(firstDesign("API-)DB: write clicks").replace(/^urls\(short.*/m, tables));
   click("Result", /expired link/);
-  if (tables !== "") choose("Nothing does");
+  if (tables === "") return text;
+  choose(COMPARED);
+  choose("Nothing does");
   return text;
 }
 
@@ -90,17 +94,32 @@ test.each([
   typeStep(words);
   press("Enter");
   expect(text()).toMatch(/^urls\(.*expiresAt\)/m);
-  expect(openChallenge()[1]).toMatch(/^Passed/);
+  if (tables === "") choose(COMPARED);
+  expect(openChallenge()[1]).toBe("For you to explain");
 });
 
 test("where no step is enough, the main button runs the tables", () => {
   reviewExpiry("");
   fill(/^Data model/, "urls(short pk, long, expires_at)");
   click(document.querySelector<HTMLElement>(".challenge-card .primary")!);
-  expect(openChallenge()[1]).toMatch(/^Passed/);
+  choose(COMPARED);
+  expect(openChallenge()[1]).toBe("For you to explain");
+});
+
+test("a challenge that kata cannot test has the interviewer's question, and a model answer on request", () => {
+  review(OURS);
+  expect(textOf(".result-count")).toBe("Your design passes5 tested by kata, 1 for you to explain.");
+  click(/expired link/);
+  expect(textOf(".challenge-card")).toMatch(
+    /An interviewer would ask.*What stops the next redirect\?.*cannot fully test this in any design/,
+  );
+  const answer = screen.getByText(/The cached entry knows when/).closest("details")!;
+  expect(answer.open).toBe(false);
 });
 
 test("an answer that costs points says so", () => {
   review(OURS.replace("{originalURL, expiresAt?}", "{originalURL}"));
+  expect(textOf(".result-count")).toContain("design passes");
+  click(/^API and tables/);
   expect(screen.getAllByLabelText(/costs points/)).toHaveLength(1);
 });

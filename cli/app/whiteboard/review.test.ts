@@ -32,7 +32,7 @@ test("a silent step breaks, a weak phrase fails, and the fix blocks the same run
   expect(document.activeElement?.closest(".challenge-card")).not.toBeNull();
 
   click(/^Next $/);
-  expect(textOf(".result-count")).toMatch(/^6 of 6 passed.*design passes/);
+  expect(textOf(".result-count")).toBe("Your design passes6 tested by kata.");
   expect(textOf(".review-column")).not.toContain("of 100");
   click("Show score");
   expect(textOf(".score")).toBe("100 of 100");
@@ -103,7 +103,7 @@ test("Next opens a challenge that has passed with help while another was open", 
   click(/^Next $/);
   expect(openChallenge()).toEqual(["A trip ends while payments are down", "Passed with help"]);
   click(/^Next $/);
-  expect(textOf(".result-count")).toContain("1 with help");
+  expect(textOf(".result-count")).toContain("1 passed with help");
 });
 
 test("a dispute is stored, changes no state, and can be withdrawn", () => {
@@ -120,7 +120,7 @@ test("a dispute is stored, changes no state, and can be withdrawn", () => {
 
 test("correcting a reading on the end screen runs the challenges again", () => {
   renderReview("uber", OURS.replaceAll(/(read|write) positions/g, "$1 stuff"));
-  expect(textOf(".result-count")).toContain("6 of 6");
+  expect(textOf(".result-count")).toContain("6 tested by kata");
   fill("What stuff holds", "other");
   expect(textOf(".result-count")).toContain("does not pass");
 });

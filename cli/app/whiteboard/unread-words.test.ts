@@ -4,7 +4,7 @@ import { click, pageOf } from "./fixtures/render-board.tsx";
 import { renderReview, textOf } from "./fixtures/render-review.tsx";
 
 const UBER = pageOf("uber", "answers").markdown;
-const SHORTENER = pageOf("url-shortener", "answers").markdown;
+const SHORTENER = pageOf("url-shortener", "answers", undefined, 4).markdown;
 
 test("an unreadable step comes first, beside the challenges that it cannot change", () => {
   renderReview("uber", UBER.replace(/(?<=Socket servers->>Geo index: ).*/, "wibble"));

@@ -27,7 +27,14 @@ function differences(released: Grade, now: Grade) {
   return changes;
 }
 
-// Right designs keep passing, and wrong designs keep failing. Any other change shows in the snapshot.
+/** Their only mistake is an API line or a column that no challenge depends on, which costs points and fails nothing. */
+const FORMALITIES = new Set([
+  "job-scheduler/wrong-designs/no-way-to-cancel",
+  "uber/wrong-designs/ride-to-nowhere",
+  "url-shortener/wrong-designs/key-not-returned",
+]);
+
+// Right designs keep passing, and other wrong designs keep failing. Any other change shows in the snapshot.
 describe.for(readdirSync(RELEASED_GRADES_FOLDER))("the grades of %s", (version) => {
   test.for(recordedSystems(version))("%s", async (slug) => {
     const system = await openSystem(PACKAGE_ROOT, slug);
@@ -39,7 +46,9 @@ describe.for(readdirSync(RELEASED_GRADES_FOLDER))("the grades of %s", (version) 
       if (changes.length === 0) continue;
       const line = `${released.name}: ${changes.join(", ")}`;
       const pinned = released.passes ? /^(?:answer|right\/)/ : /^wrong-designs\//;
-      if (now.passes !== released.passes && pinned.test(released.name)) overturned.push(line);
+      const isFormality = FORMALITIES.has(`${slug}/${released.name.replace(/\.md$/, "")}`);
+      const isPinned = pinned.test(released.name) && !isFormality;
+      if (isPinned && now.passes !== released.passes) overturned.push(line);
       changed.push(line);
     }
     expect(overturned).toEqual([]);

@@ -198,7 +198,8 @@ test("an implied attribute is reported once", () => {
 
 test("a brief report on a pass has the advice on words that do not count", () => {
   const words = "302, cached in the browser for 1 year";
-  const { brief } = facesOf(sized(6).replace("[ttl=0s] 302", words));
+  const sheet = sizedShortener(6, shortenerSheet({ edition: 4 })).replace("| 6 TB", "| 6 GB");
+  const { brief } = facesOf(sheet.replace("[ttl=0s] 302", words));
   expect(brief).toMatch(
     /Advice on words[^]*line \d+: Edition \d[^]*for up to 1 y[^]*design passes/,
   );

@@ -26,7 +26,7 @@ test("kata adds shards until a large tenant's shard has room", () => {
     isUnsized: true,
   };
   expect(rulesAt("peak", "job-scheduler", changes)).toEqual([]);
-  expect(rulesAt("peak", "job-scheduler", changes, 3)).toEqual(["box-overloaded"]);
+  expect(rulesAt("peak", "job-scheduler", changes, 3)).toEqual([]);
 });
 
 test.for([

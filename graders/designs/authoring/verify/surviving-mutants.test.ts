@@ -63,7 +63,6 @@ const HARMFUL = {
 const KNOWN_GAPS = {
   uber: [
     "Ask the next driver: `read trips` from Matcher to Trips DB is deleted",
-    "Ask the next driver: `read trips` from Matcher to Trips DB has `state=done`",
     "`drivers` has no column `driverID`",
   ],
   twitter: ["`feedEntries` has no column `userID`"],
@@ -114,6 +113,18 @@ const AMBIGUOUS: Record<string, string[]> = {
   ],
 };
 
+/** These cost points and pass, because no challenge depends on the column. */
+const FORMALITIES: Record<string, string[]> = {
+  uber: ["`trips` has no column `customerID`", "`trips` has no column `driverID`"],
+  twitter: ["`tweets` has no column `content`"],
+  whatsapp: ["`messages` has no column `content`", "`messages` has no column `senderID`"],
+  netflix: ["`positions` has no column `offsetSeconds`"],
+  "url-shortener": ["`links` has no column `originalURL`", "`links` has no column `userID`"],
+  "online-auction": ["`bids` has no column `bidderID`"],
+  "online-judge": ["`submissions` has no column `problemID`"],
+  "doc-assistant": ["`chunks` has no column `docID`"],
+};
+
 describe.each(Object.entries(HARMFUL))("%s", (slug, titles) => {
   const mutants = answerMutants(slug);
 
@@ -133,13 +144,13 @@ test.each(
 )("only the known mutants of %s survive", (slug, gaps) => {
   const survivors = answerMutants(slug).filter((it) => fateOf(it) === "survives");
   expect(survivors.map(({ title }) => title).toSorted()).toEqual(
-    [...gaps, ...(AMBIGUOUS[slug] ?? [])].toSorted(),
+    [...gaps, ...(AMBIGUOUS[slug] ?? []), ...(FORMALITIES[slug] ?? [])].toSorted(),
   );
 });
 
 test.each([
   ["listen: `hold` from Load balancer to Socket servers is deleted", "unreadable"],
-  ["`trips` has no column `customerID`", "questioned"],
+  ["`trips` has no column `tripID`", "questioned"],
   ["`customers.email` loses `unique`", "excused"],
 ])("it is no kill if %s", (title, fate) => {
   expect(fateOf(answerMutants("uber").find((it) => it.title === title)!)).toBe(fate);
