@@ -120,6 +120,6 @@ test("a challenge that kata cannot test has the interviewer's question, and a mo
 test("an answer that costs points says so", () => {
   review(OURS.replace("{originalURL, expiresAt?}", "{originalURL}"));
   expect(textOf(".result-count")).toContain("design passes");
-  click(/^API and tables/);
+  click(/Weak spots/);
   expect(screen.getAllByLabelText(/costs points/)).toHaveLength(1);
 });

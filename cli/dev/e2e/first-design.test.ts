@@ -96,7 +96,7 @@ test(
     await expectText(page.locator(".technique")).toContain("cache");
 
     await press("Press {}");
-    await expectText(board.challenges()).toContain("6 of 6 passed");
+    await expectText(board.challenges()).toContain("Your design passes");
     await text.picture(page);
     await press("{} has your points");
     const [points] = /^[\d.]+ of 100/.exec(await page.locator(".review-result").innerText()) ?? [];

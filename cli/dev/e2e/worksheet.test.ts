@@ -270,5 +270,5 @@ test("a blank sheet has questions to tick only in an earlier edition, and is rep
     return readFileSync(join(folder, "sheet.md"), "utf8").match(/^edition: \d|^## Questions/gm);
   };
   expect(await written("--edition", "3")).toEqual(["edition: 3", "## Questions"]);
-  expect(await written()).toEqual(["edition: 4"]);
+  expect(await written()).toEqual(["edition: 5"]);
 });
