@@ -66,11 +66,12 @@ test(
 
     await press("Press {}");
     await enter("add {}");
-    await expectText(board.tray()).toContain("duplicate key");
-    await expectState("Passed");
+    await expectState("Not checked");
+    await expectText(board.tray()).toContain("your answer in “Links and visitors keep piling up”");
     await press("Press {}");
     await press("Pick {}");
     await expectState("Passed");
+    await expectText(board.challenges()).toContain("Passed · unique constraint");
 
     // Review would not open at this challenge by itself, since an earlier one has failed too.
     const title = text.value("Open {}");
@@ -96,7 +97,13 @@ test(
     await expectText(page.locator(".technique")).toContain("cache");
 
     await press("Press {}");
+    await board.challenges().getByText(text.value("Choose {}")).click();
+    await press("press {}");
+    await expectState("For you to explain");
+
+    await press("Press {}");
     await expectText(board.challenges()).toContain("Your design passes");
+    await expectText(board.challenges()).toContain("5 tested by kata, 1 for you to explain");
     await text.picture(page);
     await press("{} has your points");
     const [points] = /^[\d.]+ of 100/.exec(await page.locator(".review-result").innerText()) ?? [];
@@ -105,7 +112,7 @@ test(
     await board.choose(text.value("leads to {}"));
     await page.locator(".walk-stages").waitFor();
 
-    const sheet = text.value("saved everything in {}");
+    const sheet = text.value("is saved in {}");
     await expect.poll(() => readFileSync(join(cwd, sheet), "utf8")).toMatch(/every[ =]10/i);
     const [writeBlank = [], grade = []] = kataCommands(text.code());
     expect((await runCli(awkwardFolder(), writeBlank)).stdout).toContain(sheet);

@@ -106,7 +106,10 @@ describe("steps on the whiteboard", IN_BROWSER, () => {
     await checkScreen(".challenge-card");
     await press(board.button("Describe this step"));
     await keyboard.type("with a short random ID, only if absent\n");
-    await expectText(board.openChallenge()).toContain("Passed");
+    await expectText(board.tray()).toContain("The result depends on your answer");
+    await press(board.button("Next"));
+    await press(board.button("key"));
+    await expectText(board.challenges()).toContain("Passed · unique constraint");
     await page.emulateMedia({ colorScheme: "dark" });
     await checkScreen(".challenge-card");
     await page.emulateMedia({ colorScheme: "light" });

@@ -99,6 +99,7 @@ describe.each(systemSources(PACKAGE_ROOT).map(({ slug }) => slug))("%s", (slug) 
           "broken",
           "challenge-waits-for-requests",
           "challenge-waits-for-answer",
+          "challenge-waits-for-challenge",
         ]);
     },
   );

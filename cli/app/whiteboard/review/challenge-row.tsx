@@ -32,6 +32,7 @@ const SHORT_REASONS: Readonly<Record<string, string>> = {
   "challenge-waits-for-requests": "waits until your requests work",
   "challenge-waits-for-line": "waits for a step that kata cannot read",
   "challenge-waits-for-answer": "waits for another answer",
+  "challenge-waits-for-challenge": "waits for another answer",
   "challenge-waits-for-part": "waits for your API and tables",
   "challenge-waits-for-peak": "waits until the peak load fits",
   "challenge-waits-for-incident": "fails an optional incident",

@@ -44,13 +44,19 @@ export function SettledEntry({ entry, technique, onExplain }: Props): ReactEleme
     );
   const blueprint = run?.calculation?.blueprint;
   const { tried = [], assumed = [], toExplain } = challenge;
-  const grounds = inOwnWords(blueprint, [...tried, ...assumed]).map(statementOf);
-  const groundList = grounds.length > 0 && (
-    <ul className="grounds" aria-label="What this rests on">
-      {grounds.map((text) => (
-        <li key={text}>{withCode(text)}</li>
-      ))}
-    </ul>
+  const triedTexts = inOwnWords(blueprint, tried).map(statementOf);
+  const assumedTexts = inOwnWords(blueprint, assumed).map(statementOf);
+  // A pass that rests on an assumption must show it. Other settings would only lengthen the card.
+  const groundList = (
+    <>
+      <Grounds texts={triedTexts} />
+      {assumedTexts.length > 0 && (
+        <details className="grounds" open={challenge.basis === "assumed"}>
+          <summary>kata’s assumptions</summary>
+          <Grounds texts={assumedTexts} />
+        </details>
+      )}
+    </>
   );
   if (toExplain !== undefined)
     return (
@@ -79,9 +85,10 @@ export function SettledEntry({ entry, technique, onExplain }: Props): ReactEleme
           <b>Trade-off.</b> {withCode(technique?.tradeOff ?? guide.tradeOff)}
         </p>
         {!ui.isRunLocked && (
-          <blockquote>
-            <small>An interviewer would ask</small> “{withCode(guide.followUp.ask)}”
-          </blockquote>
+          <details>
+            <summary>An interviewer’s follow-up</summary>
+            <blockquote>“{withCode(guide.followUp.ask)}”</blockquote>
+          </details>
         )}
       </>
     );
@@ -110,5 +117,17 @@ export function SettledEntry({ entry, technique, onExplain }: Props): ReactEleme
         {(leftOut || isUnverified) && <Button onClick={onExplain}>Explain it in words</Button>}
       </div>
     </>
+  );
+}
+
+/** What a pass rests on. */
+function Grounds({ texts }: { readonly texts: readonly string[] }): ReactElement | null {
+  if (texts.length === 0) return null;
+  return (
+    <ul className="grounds">
+      {texts.map((text) => (
+        <li key={text}>{withCode(text)}</li>
+      ))}
+    </ul>
   );
 }

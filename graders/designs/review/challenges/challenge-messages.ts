@@ -14,7 +14,10 @@ export const CHALLENGES = {
     what: `kata runs this once it can read ${p.lines.length === 1 ? "line" : "lines"} ${listText(p.lines.map(String))}.`,
   }),
   "challenge-waits-for-answer": (): Message => ({
-    what: "kata runs this once you have answered an earlier question.",
+    what: "kata runs this once you have answered the open questions.",
+  }),
+  "challenge-waits-for-challenge": (p: { title: string }): Message => ({
+    what: `The result depends on your answer in “${p.title}”.`,
   }),
   "challenge-waits-for-part": (): Message => ({
     what: "kata runs this once your API and tables have what it needs.",

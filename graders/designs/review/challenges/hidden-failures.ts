@@ -20,10 +20,17 @@ export function waitingChallenges(
       const behind = challengesBehind(calculation, id, finding);
       if (isOpen && STOP_AT_QUESTION.has(id))
         behind.push(...challengesInRequest(calculation, id, finding));
-      const rule = isOpen ? "challenge-waits-for-answer" : "challenge-waits-for-part";
-      for (const challenge of behind) waiting.set(challenge, { rule });
+      for (const challenge of behind) waiting.set(challenge, reasonToWait(calculation, finding));
     }
   return waiting;
+}
+
+/** Says where the user settles a finding that holds back another challenge. */
+function reasonToWait({ blueprint }: Calculation, finding: Finding): Diagnostic {
+  if (finding.isQuestion !== true) return { rule: "challenge-waits-for-part" };
+  const asker = challengesOf(blueprint.task).find(({ id }) => id === finding.challenge);
+  if (asker === undefined) return { rule: "challenge-waits-for-answer" };
+  return { rule: "challenge-waits-for-challenge", params: { title: asker.title } };
 }
 
 /** The IDs of the challenges that cover what a finding says it may hide. */
