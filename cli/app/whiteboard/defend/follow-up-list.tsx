@@ -20,7 +20,7 @@ interface Props {
   readonly current?: number;
 }
 
-/** An interviewer's questions. Each opens in Defend. */
+/** An interviewer's questions. Each opens in Defend, where only the open question says why it is asked. */
 export function FollowUpList({ questions, current }: Props): ReactElement {
   const dispatch = useDispatch();
   if (questions.length === 0)
@@ -38,7 +38,7 @@ export function FollowUpList({ questions, current }: Props): ReactElement {
             <i className="state-mark" aria-hidden="true">
               {at + 1}
             </i>
-            <b>{withCode(ask)}</b> <small>{reason}</small>
+            <b>{withCode(ask)}</b> {(current ?? at) === at && <small>{reason}</small>}
           </button>
         </li>
       ))}
