@@ -18,8 +18,7 @@ export function copiedRequests(blueprint: Blueprint, ours: Blueprint): CopiedReq
   return { copied, isCopy };
 }
 
+/** Leaves out the steps' details, so that a copy of an earlier release's answer stays a copy. */
 function stepsOf(route: Route | undefined): string {
-  return JSON.stringify(
-    route?.hops.map((hop) => [hop.from.name, hop.to.name, stepOf(hop), hop.attributes]),
-  );
+  return JSON.stringify(route?.hops.map((hop) => [hop.from.name, hop.to.name, stepOf(hop)]));
 }
