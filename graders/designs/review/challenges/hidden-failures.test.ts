@@ -7,6 +7,7 @@ import { loadSystem } from "../../authoring/open/load-system.ts";
 import { withEdits } from "../../design/open-question.ts";
 import { parseWorksheet } from "../../sheet/document/parse-worksheet.ts";
 import { createVariant } from "../../task/variant.ts";
+import { withTexts } from "../wording/with-texts.ts";
 
 const ORDERS = fc.sample(fc.array(fc.nat(), { minLength: 6, maxLength: 6 }), {
   seed: 7,
@@ -73,11 +74,9 @@ test.for(DESIGNS)("$name never shows as passed, in any order of answers", (desig
     const states: string[] = [];
     for (const pick of order) {
       const options = { hints: false, threshold: 60, skipsIncidents: true };
-      const { challenges, questions } = gradeWorksheet(
-        system,
-        parseWorksheet(text),
-        options,
-      ).design!;
+      const report = gradeWorksheet(system, parseWorksheet(text), options);
+      expect(JSON.stringify(report, withTexts)).not.toContain("mayHide");
+      const { challenges, questions } = report.design!;
       states.push(challenges.find(({ id }) => id === design.challenge)!.state);
       if (questions.length === 0) break;
       const { choices } = questions[pick % questions.length]!;

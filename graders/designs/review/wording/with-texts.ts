@@ -14,6 +14,8 @@ export function withTexts(_key: string, value: unknown): unknown {
   return {
     ...value,
     ownParams: undefined,
+    // These findings have not happened, so they have no parameters to word.
+    mayHide: undefined,
     text,
     hint: messageOf(value).hint,
     ...("choices" in value && { ask: text }),
