@@ -56,7 +56,8 @@ test.for([
   [1, 3],
   [3, 3],
   [4, 4],
-  [99, 4],
+  [5, 5],
+  [99, 5],
 ] as const)("a single student's edition %i is graded by edition %i", async ([stated, expected]) => {
   const dir = folderWith({ "one/url-shortener.md": of(stated) });
   expect((await gradeStudent(dir, "--designs", "url-shortener")).designEdition).toBe(expected);
@@ -84,5 +85,5 @@ test("a group's folder that holds sheets already takes their edition", async () 
     return JSON.parse(readFileSync(join(dir, folder, "rules.json"), "utf8")).edition;
   };
   expect(await editionOf("used")).toBe(2);
-  expect(await editionOf("empty")).toBe(4);
+  expect(await editionOf("empty")).toBe(5);
 });
