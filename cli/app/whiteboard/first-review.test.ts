@@ -117,6 +117,19 @@ test("a challenge that kata cannot test has the interviewer's question, and a mo
   expect(answer.open).toBe(false);
 });
 
+test("a card unfolds kata's assumptions only if its pass rests on them", () => {
+  const inEdition4 = pageOf("url-shortener", "answers", undefined, 4).markdown;
+  const silent = inEdition4
+    .replace(/(?<=Web servers->>Redis: read links).*/, "")
+    .replaceAll(/^(\| URL store \| \w+ \|)(?:[^|]*\|){3}/gm, "$1 | | |");
+  const isUnfolded = () => screen.getByText("kata’s assumptions").closest("details")!.open;
+  review(silent);
+  click(/expired link/);
+  expect(isUnfolded()).toBe(true);
+  click(/A machine dies/);
+  expect(isUnfolded()).toBe(false);
+});
+
 test("an answer that costs points says so", () => {
   review(OURS.replace("{originalURL, expiresAt?}", "{originalURL}"));
   expect(textOf(".result-count")).toContain("design passes");

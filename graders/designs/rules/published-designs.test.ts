@@ -26,6 +26,7 @@ test("kata adds shards until a large tenant's shard has room", () => {
     isUnsized: true,
   };
   expect(rulesAt("peak", "job-scheduler", changes)).toEqual([]);
+  // No edition blames the user for a size that kata chose.
   expect(rulesAt("peak", "job-scheduler", changes, 3)).toEqual([]);
 });
 

@@ -13,6 +13,7 @@ const ORDERS = fc.sample(fc.array(fc.nat(), { minLength: 6, maxLength: 6 }), {
   seed: 7,
   numRuns: 2,
 });
+const OPTIONS = { hints: false, threshold: 60, skipsIncidents: true };
 
 interface FlawedDesign {
   readonly name: string;
@@ -58,23 +59,26 @@ const DESIGNS: FlawedDesign[] = [
   },
 ];
 
-test.for(DESIGNS)("$name never shows as passed, in any order of answers", (design) => {
-  const system = loadSystem(PACKAGE_ROOT, design.slug);
-  const variant = createVariant(system);
-  let flawed = renderMarkdown({
-    variant,
+function editedAnswer({ slug, edits }: Pick<FlawedDesign, "slug" | "edits">) {
+  const system = loadSystem(PACKAGE_ROOT, slug);
+  let text = renderMarkdown({
+    variant: createVariant(system),
     audience: "answers",
     prefix: "decimal",
     hints: false,
     katas: [],
   });
-  for (const [from, to] of design.edits) flawed = flawed.replace(from, to);
+  for (const [from, to] of edits) text = text.replace(from, to);
+  return { system, text };
+}
+
+test.for(DESIGNS)("$name never shows as passed, in any order of answers", (design) => {
+  const { system, text: flawed } = editedAnswer(design);
   for (const order of ORDERS) {
     let text = flawed;
     const states: string[] = [];
     for (const pick of order) {
-      const options = { hints: false, threshold: 60, skipsIncidents: true };
-      const report = gradeWorksheet(system, parseWorksheet(text), options);
+      const report = gradeWorksheet(system, parseWorksheet(text), OPTIONS);
       expect(JSON.stringify(report, withTexts)).not.toContain("mayHide");
       const { challenges, questions } = report.design!;
       states.push(challenges.find(({ id }) => id === design.challenge)!.state);
@@ -87,4 +91,19 @@ test.for(DESIGNS)("$name never shows as passed, in any order of answers", (desig
     expect(states).not.toContain("passed");
     expect(states.at(-1)).toBe("failed");
   }
+});
+
+test("a challenge that waits for a missing API line does not ask for an answer", () => {
+  const { system, text } = editedAnswer({
+    slug: "payments",
+    edits: [[/POST \/v1\/payments \{.*/, ""]],
+  });
+  const { questions } = gradeWorksheet(system, parseWorksheet(text), OPTIONS).design!;
+  const missing = questions.flatMap((it) => it.choices).find((it) => it.adds?.includes("missing"))!;
+  const answered = parseWorksheet(withEdits(text, missing.edits));
+  const { challenges } = gradeWorksheet(system, answered, OPTIONS).design!;
+  expect(challenges.find(({ id }) => id === "cardNumber")).toMatchObject({
+    state: "not-checked",
+    reasons: [{ rule: "challenge-waits-for-part" }],
+  });
 });
