@@ -38,7 +38,8 @@ export function FollowUpList({ questions, current }: Props): ReactElement {
             <i className="state-mark" aria-hidden="true">
               {at + 1}
             </i>
-            <b>{withCode(ask)}</b> {(current ?? at) === at && <small>{reason}</small>}
+            <b>{withCode(ask)}</b>{" "}
+            {(current === undefined || at === current) && <small>{reason}</small>}
           </button>
         </li>
       ))}
