@@ -22,7 +22,7 @@ export { add, sum } from "./quantity/score.ts";
 
 export { amountsOf } from "./task/amounts.ts";
 export { assumptionValues, type Overrides } from "./task/assumption-values.ts";
-export { type AttributeName, ATTRIBUTES } from "./task/attributes.ts";
+export { accepts, type AttributeName, ATTRIBUTES } from "./task/attributes.ts";
 export { askAgain } from "./review/agenda/ask-again.ts";
 export { attributeOf, SOMETHING_ELSE } from "./task/further-attributes.ts";
 export { BOX_KINDS, type BoxKind, CAPACITIES, INTERNET_MS, PRICES } from "./task/capacities.ts";
@@ -46,7 +46,12 @@ export { INCIDENT_EVENTS } from "./task/incident-events.ts";
 export { Section } from "./task/interview-parts.ts";
 export { keyEstimates } from "./task/key-estimates.ts";
 export { LETTERS } from "./task/option-letters.ts";
-export { type Policy, type PolicyName, printPolicy } from "./task/policy-attributes.ts";
+export {
+  type Policy,
+  POLICY_ATTRIBUTES,
+  type PolicyName,
+  printPolicy,
+} from "./task/policy-attributes.ts";
 export { hasWalkThrough, readWalkThroughFile } from "./task/read-definition-file.ts";
 export { plausibilityWarnings, readOverrides } from "./task/read-overrides.ts";
 export type { System } from "./task/system.ts";
@@ -137,6 +142,8 @@ export { keyText } from "./sheet/tables/answer-lines.ts";
 export { inferredSteps } from "./sheet/trace/calls.ts";
 export { writeToRelay } from "./sheet/trace/change-caller.ts";
 export * from "./sheet/line/index.ts";
+export * from "./sheet/build/index.ts";
+export { type ColumnValue, UNKNOWN_VALUE } from "./task/column-values.ts";
 export { cacheReads } from "./sheet/trace/cache-reads.ts";
 export { clicksInFront } from "./sheet/trace/copy-first.ts";
 export { findOtherWays, findWays } from "./sheet/trace/find-ways.ts";
@@ -186,7 +193,7 @@ export type { Challenge } from "./task/challenge.ts";
 export { isAnswerLine } from "./sheet/answers/is-answer-line.ts";
 export { meaningOf } from "./task/meanings/meanings.ts";
 export { causeText } from "./incidents/incident-messages.ts";
-export { missingColumn, offerColumn } from "./review/agenda/missing-column.ts";
+export { missingColumn } from "./review/agenda/missing-column.ts";
 export { type OpenItem, questionItem, tickItem } from "./review/agenda/open-items.ts";
 export { checkResult, checksOf } from "./review/compare/compare-checks.ts";
 export { compareDesigns } from "./review/compare/compare-designs.ts";
@@ -269,9 +276,6 @@ export {
 } from "./stage-script/take-turn.ts";
 
 export { computedFindings, isJudgment } from "./walk-through/evidence.ts";
-export type { StepOption } from "./walk-through/options/rank-options.ts";
-export { arrowOptions } from "./walk-through/options/reroutes.ts";
-export { stepOptions } from "./walk-through/options/step-options.ts";
 export { judgeLevel } from "./walk-through/level/judge-level.ts";
 export type { Level, LevelVerdict } from "./walk-through/level/level.ts";
 export { judgeGuess } from "./walk-through/judge-guess.ts";

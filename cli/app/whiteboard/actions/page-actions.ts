@@ -42,7 +42,7 @@ export function pageActions(
     escape: {
       label: "Clear the selection",
       shortcuts: [{ key: "escape" }],
-      perform: hasBoard && ui.view === "board" ? dispatch.clearSelection : undefined,
+      perform: hasBoard && ui.view === "board" ? dispatch.deselectBox : undefined,
     },
   };
 }

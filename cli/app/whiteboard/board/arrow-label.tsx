@@ -27,8 +27,8 @@ export function ArrowLabel({ steps, place, onClick, classOf }: Props): ReactElem
           data-form={step.form}
           title={`${step.text} ${step.time}`.trim()}
           onClick={(event) => {
-            // A click on the arrow would select its first step instead.
-            if (step.form === "step") event.stopPropagation();
+            // A click on the arrow would select the arrow instead.
+            if (step.form === "step" || step.place.diagram !== "") event.stopPropagation();
             onClick?.(step);
           }}
         >

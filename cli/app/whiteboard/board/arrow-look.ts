@@ -33,7 +33,7 @@ export function plainArrows({ board }: Pick<Whiteboard, "board">): ArrowLook[] {
 
 /** The arrows with step labels. The selected request is highlighted, and steps that fail the design are red. */
 export function arrowLooks(whiteboard: Whiteboard): ArrowLook[] {
-  const { board, diagram, ui, run } = whiteboard;
+  const { board, diagram, run } = whiteboard;
   const times = outcomeOf(whiteboard, diagram)?.latency?.msByLine;
   const lit = [...(diagram?.steps ?? []).entries()].filter(([, { isReply }]) => !isReply);
   const faultyLines = new Set(
@@ -49,7 +49,6 @@ export function arrowLooks(whiteboard: Whiteboard): ArrowLook[] {
       ...arrow,
       isHandOff: own.length === 0 ? arrow.isHandOff : own.every(([, it]) => it.arrow !== "solid"),
       state: faulty.some((step) => isSameLink(step, arrow)) ? "wrong" : state,
-      isSelected: own.some(([at]) => at === ui.step),
       labels: labelsOn(whiteboard, arrow, times),
     };
   });

@@ -34,6 +34,7 @@ export function BoxFace({ look, button, renderRow, className, children }: Props)
     isDown && look.isFatal && "fatal",
     hasRows && "has-rows",
     look.isDimmed && "dimmed",
+    look.isNew && "new",
     className,
   );
   const heading = (

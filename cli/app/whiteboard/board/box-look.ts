@@ -26,6 +26,8 @@ export type RowLook = {
 export type BoxLook = Pick<BoxContents, "name" | "kind" | "isCompact"> & {
   readonly rows: readonly RowLook[];
   readonly isSelected?: boolean | undefined;
+  /** Whether the changes that have not run yet have added it. */
+  readonly isNew?: boolean | undefined;
   readonly halo?: Tone | undefined;
   readonly isDimmed?: boolean | undefined;
   /** A second outline behind the first, for two machines that race. */

@@ -24,7 +24,9 @@ export function ArrowEdge({ data }: EdgeProps<ArrowEdgeType>): ReactNode {
           <ArrowLabel
             steps={look.labels}
             place={label}
-            onClick={({ place }) => dispatch.selectStepOf(place.diagram, place.step)}
+            onClick={({ place: { diagram, step } }) =>
+              diagram && dispatch.openEditor({ kind: "step", index: step }, diagram)
+            }
           />
         </EdgeLabelRenderer>
       )}

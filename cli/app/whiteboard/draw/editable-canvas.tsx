@@ -19,12 +19,13 @@ import { type Drawing, useDrawing } from "./use-drawing.ts";
 /** A canvas on which the user can draw. The stage decides how the boxes and arrows look. */
 export function EditableCanvas(
   props: Omit<CanvasProps, "gestures" | "onArrowClick" | "onPaneClick"> & {
-    readonly hasFullPalette?: boolean;
+    /** Whether a box, an arrow or a table opens in the tray. Otherwise it opens in a card. */
+    readonly hasEditor?: boolean;
   },
 ): ReactElement {
-  const { isCompact = false } = props;
+  const { isCompact = false, hasEditor = false } = props;
   const { sheet, board, ui } = useWhiteboard();
-  const drawing = useDrawing();
+  const drawing = useDrawing(hasEditor);
   const { card, open, select } = drawing;
   const [tool, setTool] = useState<Tool>("select");
   const textBeforeTool = useRef("");
@@ -53,8 +54,10 @@ export function EditableCanvas(
   }));
   const onBoxClick = (box: string): void => {
     if (tool === "select") props.onBoxClick?.(box);
-    if (tool === "select" || ui.box === undefined) return select(box);
-    drawing.drawArrow({ from: ui.box, to: box });
+    if (tool === "arrow" && ui.box !== undefined)
+      return drawing.drawArrow({ from: ui.box, to: box });
+    select(box);
+    if (tool === "select" && hasEditor) open({ type: "details" });
   };
   const gestures: Gestures = {
     onConnect: drawing.drawArrow,
@@ -84,7 +87,8 @@ export function EditableCanvas(
       if (kind !== undefined) drawing.addBox(paletteName(kind), kind, { at, into }, false);
     },
   };
-  const labelPrompt = card?.type === "arrow" ? "Type to label this arrow." : undefined;
+  const labelPrompt =
+    card?.type === "arrow" && !hasEditor ? "Type to label this arrow." : undefined;
   const arrowPrompt =
     ui.box === undefined
       ? `${labelPrompt ?? ""} Pick the box where a new arrow starts, or press Esc.`
@@ -93,7 +97,7 @@ export function EditableCanvas(
   const rowButton = (box: string, name: string): ReactElement => (
     <RowButton drawing={drawing} row={{ box, name }} />
   );
-  const Tools = isCompact && !props.hasFullPalette ? CompactPalette : Palette;
+  const Tools = isCompact ? CompactPalette : Palette;
 
   return (
     <Canvas
@@ -114,7 +118,7 @@ export function EditableCanvas(
         else if (card?.type !== "quick") select(undefined);
       }}
     >
-      {(tool === "select" || arrowCard) && <OpenCard drawing={drawing} />}
+      {(tool === "select" || arrowCard) && <OpenCard drawing={drawing} hasToolbars={!hasEditor} />}
       <Tools
         drawing={drawing}
         tool={tool}

@@ -14,13 +14,19 @@ import { ArrowToolbar, BoxToolbar, Toolbar } from "./toolbars.tsx";
 import type { Drawing } from "./use-drawing.ts";
 
 /** The card that is open, or else the toolbar of the selected box. */
-export function OpenCard({ drawing }: { readonly drawing: Drawing }): ReactNode {
+export function OpenCard({
+  drawing,
+  hasToolbars,
+}: {
+  drawing: Drawing;
+  hasToolbars: boolean;
+}): ReactNode {
   const { sheet, board, ui } = useWhiteboard();
   const { card, close } = drawing;
   if (card?.type === "quick")
     return <QuickAdd drawing={drawing} spot={card.spot} firstKey={card.firstKey} />;
   if (card?.type === "arrow")
-    return !card.isNew && <ArrowToolbar drawing={drawing} arrow={card.arrow} />;
+    return hasToolbars && !card.isNew && <ArrowToolbar drawing={drawing} arrow={card.arrow} />;
   if (card?.type === "label")
     return (
       <Toolbar at={card.arrow} label={`Arrow from ${card.arrow.from} to ${card.arrow.to}`}>
@@ -47,7 +53,7 @@ export function OpenCard({ drawing }: { readonly drawing: Drawing }): ReactNode 
         <RowsField drawing={drawing} box={name} />
       </DrawCard>
     );
-  if (card?.type !== "name") return <BoxToolbar drawing={drawing} box={box} />;
+  if (card?.type !== "name") return hasToolbars && <BoxToolbar drawing={drawing} box={box} />;
   const needsData = card.isNew === true && box.capacity.role === "store";
   return (
     <DrawCard key={id} box={name} label="Name this box" size="line" onClose={close}>

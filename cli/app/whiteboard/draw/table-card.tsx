@@ -1,16 +1,13 @@
-import { type ReactElement, type ReactNode, useState } from "react";
+import { type ReactElement, useState } from "react";
 import {
   dataName,
   type Fence,
   fenceBody,
   keyText,
-  ownNamesIn,
-  readSheet,
   removeRow,
   renameRow,
   type Row,
   rowsIn,
-  setDataMeaning,
   tablesIn,
   writeTable,
 } from "../../../../graders/designs/index.ts";
@@ -18,6 +15,7 @@ import { Button } from "../../../ui/parts/button.tsx";
 import { IconButton } from "../../controls/icon.tsx";
 import { useDispatch } from "../state/use-ui.ts";
 import { useWhiteboard } from "../state/whiteboard.ts";
+import { DataMeaning } from "./data-meaning.tsx";
 import { DrawCard } from "./draw-card.tsx";
 import { NameField } from "./name-field.tsx";
 import { tableOf } from "./row-table.ts";
@@ -115,44 +113,8 @@ export function TableCard({ drawing, row }: Props): ReactElement {
       <Button size="small" onClick={() => drawing.open({ type: "move", row })}>
         Move or cache this data
       </Button>
-      <Meaning name={row.name} />
+      <DataMeaning name={row.name} />
     </DrawCard>
-  );
-}
-
-/** Shows which of the problem's data kata matched to this name. The options stay hidden until Change is clicked. */
-function Meaning({ name }: { readonly name: string }): ReactNode {
-  const { sheet, subject, ui } = useWhiteboard();
-  const [isOpen, setOpen] = useState(false);
-  if (subject === undefined || ui.isRunLocked) return undefined;
-  const readings = ownNamesIn(subject, readSheet(sheet.text).worksheet);
-  const reading = readings.find((own) => own.name === name);
-  if (reading === undefined || reading.basis === "none") return undefined;
-  const { choices } = reading;
-  const choice = choices.find(({ data }) => data === reading.data) ?? choices.at(-1);
-  if (!isOpen)
-    return (
-      <p className="soft">
-        kata takes this for “{choice?.label}”.{" "}
-        <Button variant="link" onClick={() => setOpen(true)}>
-          Change
-        </Button>
-      </p>
-    );
-  return (
-    <label>
-      It holds
-      <select
-        value={choice?.data}
-        onChange={({ target }) => sheet.edit((text) => setDataMeaning(text, name, target.value))}
-      >
-        {choices.map(({ data, label }) => (
-          <option key={data} value={data}>
-            {label}
-          </option>
-        ))}
-      </select>
-    </label>
   );
 }
 

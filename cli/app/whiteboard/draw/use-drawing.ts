@@ -12,6 +12,7 @@ import {
 import { keepingPlaces } from "../layout/keep-places.ts";
 import type { Link } from "../layout/link.ts";
 import { skipBlankEstimates } from "../scope/skip-blank-estimates.ts";
+import type { EditorFocus } from "../state/editor-focus.ts";
 import { useDispatch } from "../state/use-ui.ts";
 import { useWhiteboard, type Whiteboard } from "../state/whiteboard.ts";
 import { dialectOf } from "../text/dialect.ts";
@@ -56,16 +57,29 @@ export interface Drawing {
   readonly startNote: (spot: Spot) => void;
 }
 
-export function useDrawing(): Drawing {
+/** @param hasEditor whether a box, an arrow or a table opens in the tray instead of a card */
+export function useDrawing(hasEditor: boolean): Drawing {
   const whiteboard = useWhiteboard();
   const { sheet, board, subject, ui } = whiteboard;
   const dispatch = useDispatch();
-  const [opened, setCard] = useState<Card>();
+  const [opened, setOpened] = useState<Card>();
+  const setCard = (next: Card | undefined): void => {
+    const focus = hasEditor && next ? editorFocusFor(next) : undefined;
+    if (focus?.kind === "box" && next && "row" in next) dispatch.selectBox(next.row.box);
+    if (focus) dispatch.openEditor(focus);
+    setOpened(focus ? undefined : next);
+  };
   // The caller of the store or provider that was just connected. The next new box gets its arrow from there.
   const [callerId, setCallerId] = useState<string>();
   const dialect = dialectOf(subject?.task);
-  const card = opened && isCurrent(opened, whiteboard) ? opened : undefined;
-  if (card !== opened) setCard(undefined);
+  if (opened && !isCurrent(opened, whiteboard)) setOpened(undefined);
+  // The editor's arrow is selected like one with a card, so that the keys for arrows work.
+  const { focus } = ui.editor ?? {};
+  const arrowCard: Card | undefined =
+    focus?.kind === "arrow"
+      ? { type: "arrow", arrow: { from: focus.from, to: focus.to } }
+      : undefined;
+  const card = [opened, arrowCard].find((it) => it && isCurrent(it, whiteboard));
   const caller = board.boxes.find(({ name }) => sheet.boxIds.get(name) === callerId);
   const only = board.boxes.length === 1 ? board.boxes[0] : undefined;
   const edit: Drawing["edit"] = (change) => sheet.edit(keepingPlaces(change));
@@ -86,6 +100,7 @@ export function useDrawing(): Drawing {
     select(box) {
       if (box === undefined) dispatch.deselectBox();
       else dispatch.selectBox(box);
+      if (arrowCard) dispatch.openEditor({ kind: box === undefined ? "request" : "box" });
       setCallerId(undefined);
       setCard(undefined);
     },
@@ -98,7 +113,8 @@ export function useDrawing(): Drawing {
       });
       arriveAt(name, kind, spot.from ?? spot.into?.from);
       if (!isNamed) setCard({ type: "name", isNew: true });
-      else setCard(CAPACITIES[kind].role === "store" ? { type: "rows" } : undefined);
+      else if (CAPACITIES[kind].role === "store") setCard({ type: "rows" });
+      else setCard(hasEditor ? { type: "details" } : undefined);
     },
     connect(arrow) {
       sheet.edit((text) => untangled(text, withNewArrow(text, arrow)));
@@ -117,6 +133,21 @@ export function useDrawing(): Drawing {
       setCard({ type: "note", index: board.sketch.notes.length, note });
     },
   };
+}
+
+/** What the editor shows instead of a card. Undefined for the cards that stay on the board. */
+function editorFocusFor(card: Card): EditorFocus | undefined {
+  if ("arrow" in card)
+    return {
+      kind: "arrow",
+      from: card.arrow.from,
+      to: card.arrow.to,
+      action: card.type === "label" ? "label" : undefined,
+    };
+  if ("row" in card) return { kind: "box", action: card.type, table: card.row.name };
+  if (card.type === "name") return { kind: "box", action: "name" };
+  if (card.type === "rows") return { kind: "box", action: "table" };
+  return card.type === "details" ? { kind: "box" } : undefined;
 }
 
 /** Whether the card's box, arrow or row still exists. An edit or an undo may have removed it. */

@@ -1,19 +1,16 @@
 import { type ReactElement, useEffect, useRef, useState } from "react";
 import {
   type AgendaEntry,
-  completeLine,
   countRepair,
   messageOf,
-  missingColumn,
-  offerColumn,
   type OpenItem,
   techniqueUsed,
 } from "../../../../graders/designs/index.ts";
 import { withChallengeNote } from "../../../../graders/worksheets/index.ts";
 import { Button } from "../../../ui/parts/button.tsx";
 import { Icon } from "../../controls/icon.tsx";
+import { useDispatch } from "../state/use-ui.ts";
 import { useWhiteboard } from "../state/whiteboard.ts";
-import { StepOptionsContext } from "../steps/step-options.ts";
 import { ChallengeHelp } from "./challenge-help.tsx";
 import { StateMark, stateText } from "./challenge-row.tsx";
 import { ItemPrompt } from "./item-prompt.tsx";
@@ -21,6 +18,7 @@ import { Misreading } from "./misreading.tsx";
 import { NoteForm } from "./note-form.tsx";
 import { RequestSteps } from "./request-steps.tsx";
 import { SettledEntry } from "./settled-entry.tsx";
+import { UnrunChanges } from "./unrun-changes.tsx";
 import { useGuide } from "./use-guide.ts";
 import { useRerunNotice } from "./use-rerun-notice.ts";
 import { useStepEditing } from "./use-step-editing.ts";
@@ -30,23 +28,15 @@ interface Props {
   readonly item: OpenItem | undefined;
   /** The step that blocks the run in the tray. */
   readonly blockedLine: number | undefined;
-  /** A step to edit at once. */
-  readonly editedLine: number | undefined;
   readonly onItem: (index: number) => void;
   readonly onNext: () => void;
 }
 
 /** The open challenge: the steps that it is about, and what to do next. */
-export function ChallengeCard({
-  entry,
-  item,
-  blockedLine,
-  editedLine,
-  onItem,
-  onNext,
-}: Props): ReactElement {
+export function ChallengeCard({ entry, item, blockedLine, onItem, onNext }: Props): ReactElement {
   const { id, title, state, challenge, items } = entry;
   const { sheet, run, ui } = useWhiteboard();
+  const dispatch = useDispatch();
   const guide = useGuide(id);
   const calculation = state === "passed" ? run?.calculation : undefined;
   const technique = calculation && guide && techniqueUsed(calculation, guide);
@@ -54,7 +44,6 @@ export function ChallengeCard({
     item,
     guide,
     goodLine: blockedLine ?? technique?.hop.line,
-    editedLine,
   });
   const notice = useRerunNotice(items);
   // Help closes when another kind of problem comes up, so that the user can try that first.
@@ -62,7 +51,7 @@ export function ChallengeCard({
   const [helpedProblem, setHelpedProblem] = useState<string>();
   const isHelped = problem !== undefined && problem === helpedProblem;
   const [isMisread, setMisread] = useState(false);
-  const [ownWords, setOwnWords] = useState<string>();
+  const [isExplaining, setExplaining] = useState(false);
 
   const heading = useRef<HTMLHeadingElement>(null);
   useEffect(() => {
@@ -70,9 +59,9 @@ export function ChallengeCard({
   }, [state, isHelped, isMisread]);
   useEffect(() => {
     // Most actions remove their own button, which would leave the keyboard at the top of the page.
-    if (document.activeElement?.matches("body, .stage-switch *, .reply"))
+    if (!steps.isEditing && document.activeElement?.matches("body, .stage-switch *, .reply"))
       heading.current?.focus({ preventScroll: true });
-  }, [state, item?.key, isHelped, isMisread, ownWords, steps.editing]);
+  }, [state, item?.key, isHelped, isMisread, isExplaining, steps.isEditing]);
 
   const askForHelp = (): void => {
     setHelpedProblem(problem);
@@ -80,15 +69,14 @@ export function ChallengeCard({
     else if (challenge.withHelp !== true)
       sheet.edit((text) => withChallengeNote(text, `help ${id}`));
   };
-  const explainInstead = (typed: string): void => {
-    steps.edit(undefined);
-    setOwnWords(typed);
+  const explainInstead = (): void => {
+    dispatch.closeEditor();
+    setExplaining(true);
   };
-  const isBusy = steps.editing !== undefined || isMisread || ownWords !== undefined;
+  const isBusy = steps.isEditing || isMisread || isExplaining;
   // Half of a fix leaves such a finding unchanged, so a practice run then says what is still missing.
   const unhandled = item?.findings.find(({ rule }) => rule === "scenario-not-handled");
   const lack = notice && !ui.isRunLocked && unhandled && messageOf(unhandled).hint;
-  const column = item && run?.calculation && missingColumn(run.calculation.blueprint, item);
   const position = item === undefined ? 0 : items.indexOf(item) + 1;
   return (
     <li className="challenge-card" data-state={state} data-basis={challenge?.basis}>
@@ -103,14 +91,23 @@ export function ChallengeCard({
         </small>
       </header>
       {item && isHelped && !isMisread && <ChallengeHelp guide={guide} item={item} />}
-      <StepOptionsContext
-        value={(typed, place) => {
-          const offer = column && offerColumn(column, typed, place);
-          return offer && [offer, ...completeLine(typed, place)];
-        }}
-      >
-        <RequestSteps steps={steps} onNoPhrase={challenge && explainInstead} />
-      </StepOptionsContext>
+      {!steps.isEditing && <RequestSteps steps={steps} />}
+      {steps.isEditing && item && !isHelped && <ItemPrompt item={item} steps={steps} />}
+      <UnrunChanges />
+      {steps.isEditing && item && (
+        <footer className="review-links">
+          {!isHelped && (
+            <Button variant="link" onClick={askForHelp}>
+              I don’t know
+            </Button>
+          )}
+          {challenge && (
+            <Button variant="link" onClick={explainInstead}>
+              My fix cannot be built
+            </Button>
+          )}
+        </footer>
+      )}
       {lack && !isBusy && !isHelped && <p>{lack}</p>}
       {item && !isBusy && (
         <ItemPrompt key={item.key} item={item} steps={steps} isBrief={isHelped}>
@@ -119,19 +116,14 @@ export function ChallengeCard({
       )}
       {!item && !isBusy && (
         <>
-          <SettledEntry entry={entry} technique={technique} onExplain={() => explainInstead("")} />
+          <SettledEntry entry={entry} technique={technique} onExplain={explainInstead} />
           <Button variant="primary" onClick={onNext}>
             Next <Icon name="next" />
           </Button>
         </>
       )}
-      {challenge && ownWords !== undefined && (
-        <NoteForm
-          kind="explain"
-          challenge={challenge}
-          draft={ownWords}
-          onDone={() => setOwnWords(undefined)}
-        />
+      {challenge && isExplaining && (
+        <NoteForm kind="explain" challenge={challenge} onDone={() => setExplaining(false)} />
       )}
       {isMisread && (
         <Misreading

@@ -18,6 +18,7 @@ import { HasLessons, LessonLink } from "../findings/lesson-link.tsx";
 import { stepIdea } from "../hints/hints.ts";
 import { keepingPlaces } from "../layout/keep-places.ts";
 import { CompareAddress, usePage } from "../state/page.ts";
+import { useDispatch } from "../state/use-ui.ts";
 import { useWhiteboard, type Whiteboard } from "../state/whiteboard.ts";
 import { changeLines } from "./change-lines.ts";
 import { partBehind } from "./written-part.tsx";
@@ -110,6 +111,7 @@ export function ChallengeHelp({ guide, item }: Props): ReactElement {
 /** The user types a change to one step. kata offers to make a larger one. */
 function ChangeToMake({ item, change }: { item: OpenItem; change: SuggestedChange }): ReactNode {
   const { sheet, subject, run } = useWhiteboard();
+  const dispatch = useDispatch();
   if (
     change.choice &&
     item.kind === "choose" &&
@@ -136,6 +138,10 @@ function ChangeToMake({ item, change }: { item: OpenItem; change: SuggestedChang
       if (isSolved && state !== "passed" && !withHelp) text = withChallengeNote(text, `help ${id}`);
     }
     return text;
+  };
+  const makeChange = (): void => {
+    sheet.restore(keepingPlaces(changedSheet)(sheet.text));
+    dispatch.closeEditor();
   };
   const list = (
     <pre>
@@ -164,7 +170,7 @@ function ChangeToMake({ item, change }: { item: OpenItem; change: SuggestedChang
       ) : (
         list
       )}
-      <Button onClick={() => sheet.edit(keepingPlaces(changedSheet))}>Make this change</Button>
+      <Button onClick={makeChange}>Make this change</Button>
     </>
   );
 }

@@ -1,5 +1,4 @@
 import type { ReactElement, ReactNode } from "react";
-import { flushSync } from "react-dom";
 import {
   askAgain,
   findBox,
@@ -13,7 +12,6 @@ import {
   withFigures,
 } from "../../../../graders/designs/index.ts";
 import { Button } from "../../../ui/parts/button.tsx";
-import { useWindowEvent } from "../../controls/use-window-event.ts";
 import { withCode } from "../findings/findings.tsx";
 import { useDispatch } from "../state/use-ui.ts";
 import { useWhiteboard } from "../state/whiteboard.ts";
@@ -32,8 +30,6 @@ interface Prompt {
   readonly text?: string | undefined;
   readonly form?: ReactNode;
   readonly action?: Action | undefined;
-  /** Whether the action opens the step editor, which typing a letter then does too. */
-  readonly isTypable?: boolean;
   readonly otherAction?: Action | undefined;
 }
 
@@ -48,24 +44,24 @@ interface Props {
 
 /** What is broken or unknown, and the control that settles it. */
 export function ItemPrompt({ item, steps, isBrief, children }: Props): ReactElement {
-  const { context, title, text, form, action, isTypable, otherAction } = usePrompt(item, steps);
-  useWindowEvent("keydown", ({ key, target, ctrlKey, metaKey, altKey }) => {
-    const isLetter = /^\w$/.test(key) && !ctrlKey && !metaKey && !altKey;
-    const isInCard =
-      target instanceof Element && target.matches(".challenge-card :is(h3, button, figure)");
-    // The editor must have the focus before the browser inserts the letter.
-    if (isTypable && action && isLetter && isInCard) flushSync(action[1]);
-  });
+  const { context, title, text, form, action, otherAction } = usePrompt(item, steps);
   const { board } = useWhiteboard();
   const used = board.diagrams.flatMap((it) => it.steps).flatMap(({ from, to }) => [from, to]);
   const unused = board.boxes.findLast(
     ({ name, kind }) => kind !== "client" && !used.includes(name),
   );
-  return (
+  const words = (
     <>
       {context && !isBrief && <p>{withCode(context)}</p>}
       {(form || !isBrief) && <h4>{withCode(title)}</h4>}
       {text && !isBrief && <p>{withCode(text)}</p>}
+    </>
+  );
+  // The controls are for the design as it was graded.
+  if (steps.isEditing) return words;
+  return (
+    <>
+      {words}
       {unused && item.kind === "failure" && (
         <p>
           <b>No step uses {unused.name} yet, so it changes nothing.</b>
@@ -74,7 +70,7 @@ export function ItemPrompt({ item, steps, isBrief, children }: Props): ReactElem
       {form}
       <div className="review-actions">
         {action && (
-          <Button variant="primary" data-typable={isTypable} onClick={action[1]}>
+          <Button variant="primary" onClick={action[1]}>
             {action[0]}
           </Button>
         )}
@@ -147,14 +143,12 @@ function usePrompt(item: OpenItem, { diagram, marks, edit }: StepEditing): Promp
           context: line ? context : "The next problem is in a step of another request.",
           title: context && line ? "What does this step really do?" : title,
           otherAction,
-          isTypable: true,
           action: ["Describe this step", () => edit(line ?? item.line)],
         };
       if (run && answerBy === "newStep")
         return {
           title: failure?.headline ?? "A step is missing",
           text: item.ask ?? failure?.sentence ?? title,
-          isTypable: true,
           action: editStep,
           otherAction,
         };
@@ -220,7 +214,7 @@ function usePrompt(item: OpenItem, { diagram, marks, edit }: StepEditing): Promp
           <WrittenPart part="dataModel" isFolded />
         </>
       );
-      return { ...words, form, action: editStep, isTypable: true };
+      return { ...words, form, action: editStep };
     }
   }
 }

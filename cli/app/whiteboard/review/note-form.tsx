@@ -21,16 +21,15 @@ const WORDS = {
 interface Props {
   readonly kind: keyof typeof WORDS;
   readonly challenge: ChallengeVerdict;
-  readonly draft?: string;
   readonly onDone: () => void;
 }
 
 /** Writes, changes or withdraws the user's explanation or dispute of a challenge. */
-export function NoteForm({ kind, challenge, draft, onDone }: Props): ReactElement {
+export function NoteForm({ kind, challenge, onDone }: Props): ReactElement {
   const { sheet, run } = useWhiteboard();
   const ids = (run?.report.design?.challenges ?? []).map(({ id }) => id);
   const saved = kind === "explain" ? challenge.explanation : challenge.dispute;
-  const [typed, setTyped] = useState([saved, draft].filter(Boolean).join(" "));
+  const [typed, setTyped] = useState(saved ?? "");
   // A note is one line of Markdown, in which `<!--` would hide the rest of the sheet.
   const words = typed.replace(/\s+/g, " ").replaceAll("<!--", "<! --").trim();
   const write = (note: string): void => {

@@ -1,14 +1,15 @@
 import { type ReactElement, useState } from "react";
 import { createPortal } from "react-dom";
 import { Button } from "../../../ui/parts/button.tsx";
-import { EditableCanvas } from "../draw/editable-canvas.tsx";
-import { ColumnFrame, PALETTE_PX } from "../frame/column-frame.tsx";
+import { EditorFrame } from "../editor/editor-frame.tsx";
 import type { Round } from "../interview/use-round.ts";
 import { useAgenda } from "../state/use-agenda.ts";
 import { useEvidence } from "../watch/use-evidence.tsx";
 import { ChallengeCard } from "./challenge-card.tsx";
 import { findingToShow } from "./finding-to-show.ts";
 import { useAgendaWithBases } from "./use-agenda-with-bases.ts";
+import { useGuide } from "./use-guide.ts";
+import { useStepEditing } from "./use-step-editing.ts";
 
 /** Review in a mock interview: only the challenge that was posed. Its card is in the interviewer's column. */
 export function PosedChallenge({ round }: { readonly round: Round }): ReactElement {
@@ -22,6 +23,7 @@ export function PosedChallenge({ round }: { readonly round: Round }): ReactEleme
     finding: item && findingToShow(item),
     line: item?.line,
   });
+  const steps = useStepEditing({ item, guide: useGuide(entry?.id ?? "") });
   const goOn = (): void => send({ kind: item ? "pass" : "ready" });
   const card =
     entry && (item ?? entry.challenge) ? (
@@ -29,7 +31,6 @@ export function PosedChallenge({ round }: { readonly round: Round }): ReactEleme
         entry={entry}
         item={item}
         blockedLine={evidence.blocked?.line}
-        editedLine={undefined}
         onItem={setItemIndex}
         onNext={goOn}
       />
@@ -42,9 +43,14 @@ export function PosedChallenge({ round }: { readonly round: Round }): ReactEleme
       </li>
     );
   return (
-    <ColumnFrame trayLabel="Evidence" tray={evidence.tray}>
+    <EditorFrame
+      trayLabel="Evidence"
+      tray={evidence.tray}
+      canvas={evidence.canvas}
+      request={steps.diagram?.id}
+      marks={steps.marks}
+    >
       {cardSlot && createPortal(<ol className="challenges">{card}</ol>, cardSlot)}
-      <EditableCanvas {...evidence.canvas} bottomPx={PALETTE_PX} isCompact />
-    </ColumnFrame>
+    </EditorFrame>
   );
 }

@@ -1,8 +1,7 @@
 import { type ReactElement, use, useState } from "react";
-import { type AgendaEntry, REQUESTS_ENTRY } from "../../../../graders/designs/index.ts";
+import { type AgendaEntry } from "../../../../graders/designs/index.ts";
 import { Button } from "../../../ui/parts/button.tsx";
-import { EditableCanvas } from "../draw/editable-canvas.tsx";
-import { ColumnFrame, PALETTE_PX } from "../frame/column-frame.tsx";
+import { EditorFrame } from "../editor/editor-frame.tsx";
 import { RoundContext } from "../interview/use-round.ts";
 import { useAgenda } from "../state/use-agenda.ts";
 import { useDispatch } from "../state/use-ui.ts";
@@ -16,7 +15,10 @@ import { ResultActions, ResultCount } from "./result-column.tsx";
 import { ResultTray } from "./result-tray.tsx";
 import { RoundQuestions } from "./round-questions.tsx";
 import { UncountedWords } from "./uncounted-words.tsx";
+import { UnrunChanges } from "./unrun-changes.tsx";
 import { useAgendaWithBases } from "./use-agenda-with-bases.ts";
+import { useGuide } from "./use-guide.ts";
+import { useStepEditing } from "./use-step-editing.ts";
 
 /** What the user has opened. Without an entry, that is the result. */
 interface View {
@@ -24,8 +26,6 @@ interface View {
   /** Whether the entry had items when it was opened. */
   readonly hadItems?: boolean;
   readonly itemIndex?: number;
-  /** A step to edit at once. */
-  readonly line?: number | undefined;
   readonly isExperiment?: boolean;
 }
 
@@ -57,6 +57,7 @@ function Challenges(): ReactElement {
   // Only a challenge has something to show once it is settled.
   if (view.hadItems && entry?.challenge === undefined && !entry?.items[0]) setView(viewOf(next));
   const item = entry?.items[view.itemIndex ?? 0] ?? entry?.items[0];
+  const steps = useStepEditing({ item, guide: useGuide(entry?.id ?? "") });
   const isExperiment = view.isExperiment === true;
   const evidence = useEvidence({
     challenge: entry?.challenge,
@@ -66,7 +67,7 @@ function Challenges(): ReactElement {
   });
 
   const show = (shown: View): void => {
-    dispatch.deselectBox();
+    dispatch.closeEditor();
     dispatch.resetScenario();
     setView(shown);
   };
@@ -97,7 +98,6 @@ function Challenges(): ReactElement {
               entry={it}
               item={item}
               blockedLine={evidence.blocked?.line}
-              editedLine={view.line}
               onItem={(itemIndex) => setView({ ...view, itemIndex })}
               onNext={goOn}
             />
@@ -117,6 +117,7 @@ function Challenges(): ReactElement {
           </Button>
         </ResultActions>
       )}
+      {entry === undefined && <UnrunChanges />}
       <UncountedWords />
     </>
   );
@@ -130,19 +131,21 @@ function Challenges(): ReactElement {
   const resultTray = (
     <ResultTray
       challenges={agenda.flatMap(({ challenge }) => challenge ?? [])}
-      onEditStep={(line) => show({ entry: REQUESTS_ENTRY, line })}
+      onEditStep={steps.edit}
     />
   );
   return (
-    <ColumnFrame
+    <EditorFrame
       label="Challenges"
       column={column}
       footer={footer}
       trayLabel="Evidence"
       tray={isResult ? resultTray : evidence.tray}
-    >
-      <EditableCanvas {...evidence.canvas} bottomPx={PALETTE_PX} isCompact />
-    </ColumnFrame>
+      canvas={evidence.canvas}
+      request={steps.diagram?.id}
+      marks={steps.marks}
+      keepsClicks={isExperiment}
+    />
   );
 }
 

@@ -10,8 +10,7 @@ import { Button } from "../../../ui/parts/button.tsx";
 import { takeFocus } from "../../controls/take-focus.ts";
 import { plainArrows } from "../board/arrow-look.ts";
 import { plainBox } from "../board/box-look.ts";
-import { EditableCanvas } from "../draw/editable-canvas.tsx";
-import { ColumnFrame, PALETTE_PX } from "../frame/column-frame.tsx";
+import { EditorFrame } from "../editor/editor-frame.tsx";
 import { useDisclosedParts } from "../interview/use-disclosed-parts.ts";
 import { useWhiteboard } from "../state/whiteboard.ts";
 import { TickedQuestion } from "./choice-list.tsx";
@@ -31,7 +30,7 @@ export function RoundQuestions(): ReactElement {
       <h3 key={item?.key} ref={takeFocus} tabIndex={-1}>
         {item ? `Open questions: ${open.length}` : "Nothing else to answer for now."}
       </h3>
-      <RequestSteps steps={steps} />
+      {!steps.isEditing && <RequestSteps steps={steps} />}
       {item && (
         <ItemPrompt key={`prompt ${item.key}`} item={item} steps={steps}>
           {open.length > 1 && <Button onClick={() => setSkips(skips + 1)}>Later</Button>}
@@ -47,14 +46,13 @@ export function RoundQuestions(): ReactElement {
   );
   const boxes = whiteboard.board.boxes.map((box) => plainBox(whiteboard, box));
   return (
-    <ColumnFrame label="Questions" column={column}>
-      <EditableCanvas
-        boxes={boxes}
-        arrows={plainArrows(whiteboard)}
-        bottomPx={PALETTE_PX}
-        isCompact
-      />
-    </ColumnFrame>
+    <EditorFrame
+      label="Questions"
+      column={column}
+      canvas={{ boxes, arrows: plainArrows(whiteboard) }}
+      request={steps.diagram?.id}
+      marks={steps.marks}
+    />
   );
 }
 

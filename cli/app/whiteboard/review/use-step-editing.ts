@@ -1,4 +1,3 @@
-import { useState } from "react";
 import {
   type Challenge,
   type Diagram,
@@ -6,16 +5,17 @@ import {
   loadSources,
   type OpenItem,
 } from "../../../../graders/designs/index.ts";
+import { useDispatch } from "../state/use-ui.ts";
 import { useWhiteboard, type Whiteboard } from "../state/whiteboard.ts";
-import type { StepMark } from "../steps/step-lines.tsx";
+import type { StepMark } from "../steps/step-list.tsx";
 
-/** The request that a card shows, and the step that the user is editing. */
+/** The request that a card is about, and the way to its steps in the editor. */
 export interface StepEditing {
   readonly diagram: Diagram | undefined;
   readonly marks: readonly StepMark[];
-  readonly editing: number | "new" | undefined;
-  readonly edit: (line: number | "new" | undefined) => void;
-  readonly showDiagram: (id: string) => void;
+  readonly isEditing: boolean;
+  /** Opens the editor at the step on a line, at a new step, or at the request. */
+  readonly edit: (line?: number | "new") => void;
 }
 
 interface Focus {
@@ -23,13 +23,9 @@ interface Focus {
   readonly guide?: Challenge | undefined;
   /** The step that passes the challenge. */
   readonly goodLine?: number | undefined;
-  readonly editedLine?: number | undefined;
   /** The request to show if nothing else names one. */
   readonly request?: string;
 }
-
-/** Unlike a step's line, this stays valid when a new box or an undo shifts the sheet's lines. */
-type StepPosition = { readonly id: string | undefined; readonly index: number };
 
 const ASSUMED: Readonly<Record<string, string>> = {
   guard: "assumed: plain write",
@@ -39,33 +35,26 @@ const ASSUMED: Readonly<Record<string, string>> = {
   fail: "assumed: no fallback",
 };
 
-/** Shows the request that an item is about, until the user picks another. */
-export function useStepEditing({ item, guide, goodLine, editedLine, request }: Focus): StepEditing {
+export function useStepEditing({ item, guide, goodLine, request }: Focus): StepEditing {
   const whiteboard = useWhiteboard();
-  const { board } = whiteboard;
+  const dispatch = useDispatch();
+  const { board, ui } = whiteboard;
   const own = item ? requestOf(whiteboard, item, guide) : diagramAt(board, goodLine ?? 0)?.id;
-  const [editing, setEditing] = useState<StepEditing["editing"] | StepPosition>(editedLine);
-  const [picked, setPicked] = useState({ own, id: diagramAt(board, editedLine ?? 0)?.id });
   const fallback =
     item?.failure && item.findings[0]?.part === undefined ? guide?.requests[0] : undefined;
-  const id = (picked.own === own ? picked.id : undefined) ?? own ?? fallback ?? request;
-  const diagram = board.diagrams.find((it) => it.id === id);
-  if (typeof editing === "number")
-    setEditing({ id, index: diagram?.steps.findIndex(({ line }) => line === editing) ?? -1 });
-  const lineAt = (step: StepPosition): number | undefined =>
-    step.id === id ? diagram?.steps[step.index]?.line : undefined;
+  const diagram = board.diagrams.find(({ id }) => id === (own ?? fallback ?? request));
   const marks: StepMark[] = item ? marksOf(item) : [{ line: goodLine ?? 0, tone: "good" }];
   return {
     diagram,
     marks: marks.filter((mark) => diagram?.steps.some(({ line }) => line === mark.line)),
-    editing: typeof editing === "object" ? lineAt(editing) : diagram && editing,
+    isEditing: ui.editor !== undefined,
     edit(line) {
-      if (typeof line === "number") setPicked({ own, id: diagramAt(board, line)?.id });
-      setEditing(line);
-    },
-    showDiagram(next) {
-      setPicked({ own, id: next });
-      setEditing(undefined);
+      if (typeof line !== "number")
+        return dispatch.openEditor({ kind: line ?? "request" }, diagram?.id);
+      const { id, steps = [] } = diagramAt(board, line) ?? {};
+      const index = steps.findIndex((it) => it.line === line);
+      const { part, asked } = marks.find((it) => it.line === line) ?? {};
+      dispatch.openEditor({ kind: "step", index, part, opens: asked }, id);
     },
   };
 }
@@ -95,7 +84,8 @@ function marksOf(item: OpenItem): StepMark[] {
   return lines.map((line) => ({
     line,
     part: item.findings.find((it) => it.line === line)?.asks?.part ?? 0,
-    asked: item.findings.find((it) => it.asks)?.asks?.attribute ?? assumes?.attribute,
+    // Which clause fixes an assumption that breaks is for the user to find.
+    asked: assumes ? undefined : item.findings.find((it) => it.asks)?.asks?.attribute,
     tone: "warn",
     ...(assumes && { tag: ASSUMED[assumes.attribute] ?? "assumed" }),
   }));

@@ -7,7 +7,7 @@ import { usePage } from "../state/page.ts";
 import { useDispatch } from "../state/use-ui.ts";
 import { useWhiteboard } from "../state/whiteboard.ts";
 import { readParts } from "../text/read-parts.ts";
-import { labelOf, orderedDiagrams, taskOf } from "../trace/requests.ts";
+import { labelOf, orderedDiagrams, taskOf } from "../steps/requests.ts";
 import { EstimateField } from "./estimate-field.tsx";
 import { skipBlankEstimates } from "./skip-blank-estimates.ts";
 

@@ -7,7 +7,7 @@ import { Hint } from "../hints/hint.tsx";
 import { usePage } from "../state/page.ts";
 import { useDispatch } from "../state/use-ui.ts";
 import { useWhiteboard } from "../state/whiteboard.ts";
-import { coreRequests, labelOf } from "../trace/requests.ts";
+import { coreRequests, labelOf } from "../steps/requests.ts";
 import { MoreMenu } from "./more-menu.tsx";
 import { Popup } from "./popup.tsx";
 import { StageSwitch } from "./stage-switch.tsx";

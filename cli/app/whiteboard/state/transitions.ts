@@ -1,10 +1,11 @@
 import type { Diagram, Scenario } from "../../../../graders/designs/index.ts";
+import type { EditorFocus } from "./editor-focus.ts";
 import type { Stage, UiState } from "./ui-state.ts";
 
 /** The fields that change, or a function that computes them from the current state. */
 export type UiChange = Partial<UiState> | ((ui: UiState) => Partial<UiState>);
 
-const TRACE = { stage: "trace", view: "board", box: undefined, step: undefined } as const;
+const TRACE = { stage: "trace", view: "board", box: undefined, editor: undefined } as const;
 
 function withIncidents({ incidentRequests }: UiState): Partial<UiState> {
   return { incidentRequests: incidentRequests + 1 };
@@ -17,42 +18,59 @@ export const TRANSITIONS = {
     stage,
     view: "board",
     box: undefined,
-    step: undefined,
+    editor: undefined,
     challenge: undefined,
     followUp: undefined,
     isHintShown: false,
   }),
-  showFollowUp: (followUp: number): UiChange => ({ stage: "defend", box: undefined, followUp }),
-  showView: (view: UiState["view"]): UiChange => ({ view }),
+  showFollowUp: (followUp: number): UiChange => ({
+    stage: "defend",
+    box: undefined,
+    editor: undefined,
+    followUp,
+  }),
+  showView: (view: UiState["view"]): UiChange => ({ view, editor: undefined }),
   showHint: (isHintShown: boolean): UiChange => ({ isHintShown }),
   showInterview: (isInterviewShown: boolean): UiChange => ({ isInterviewShown }),
   fitBoxes:
     (): UiChange =>
     ({ fitRequests }) => ({ fitRequests: fitRequests + 1 }),
-  showSheetLine: (line: number | undefined): UiChange => ({ view: "sheet", goal: line }),
+  showSheetLine: (line: number | undefined): UiChange => ({
+    view: "sheet",
+    goal: line,
+    editor: undefined,
+  }),
   arriveAtLine: (): UiChange => ({ goal: undefined }),
 
   // Selection
   selectBox: (box: string): UiChange => ({ box }),
-  showBox: (box: string): UiChange => ({ box, stage: "draw", view: "board" }),
+  showBox: (box: string): UiChange => ({ box, stage: "draw", view: "board", editor: undefined }),
   deselectBox: (): UiChange => ({ box: undefined }),
-  clearSelection: (): UiChange => ({ box: undefined, step: undefined }),
   /** Without an ID, Trace picks the first request that has no steps. */
   traceRequest: (diagram: string | undefined): UiChange => ({
     ...TRACE,
     diagram,
   }),
-  showRequest: ({ id }: Diagram, step: number | undefined): UiChange => ({
+  showRequest: ({ id }: Diagram, index: number | undefined): UiChange => ({
     ...TRACE,
     diagram: id,
-    step,
+    editor: index === undefined ? undefined : { diagram: id, focus: { kind: "step", index } },
   }),
-  /** New steps go after the selected one, or else to the end. */
-  selectStep: (step: number | undefined): UiChange => ({ step }),
-  selectStepOf: (diagram: string, step: number): UiChange => ({ diagram, step }),
   chooseCaller:
     (key: string): UiChange =>
     ({ chosenCallers }) => ({ chosenCallers: [...chosenCallers, key] }),
+
+  // The editor
+  /** Without a request, the editor keeps the one that it lists. */
+  openEditor:
+    (focus: EditorFocus, diagram?: string): UiChange =>
+    ({ editor }) => ({
+      editor: { focus, diagram: diagram ?? editor?.diagram },
+      ...(focus.kind !== "box" && { box: undefined }),
+    }),
+  closeEditor: (): UiChange => ({ editor: undefined, box: undefined }),
+  /** The box stays selected, so that the evidence is about its load. */
+  showLoad: (): UiChange => ({ editor: undefined }),
 
   // The grade, and what-if events
   startRunning: (): UiChange => ({ isRunning: true }),
@@ -71,6 +89,7 @@ export const TRANSITIONS = {
     isRevealed: false,
     scenario: {},
     stage: "draw",
+    editor: undefined,
     isHintShown: false,
   }),
   highlightBox: (highlight: string | undefined): UiChange => ({ highlight }),

@@ -1,4 +1,5 @@
 import type { Scenario } from "../../../../graders/designs/index.ts";
+import type { EditorState } from "./editor-focus.ts";
 
 export type Stage = "scope" | "draw" | "trace" | "review" | "defend";
 
@@ -11,10 +12,11 @@ export interface UiState {
   readonly isInterviewShown: boolean;
   /** A counter that is incremented to fit all boxes into the viewport. */
   readonly fitRequests: number;
-  /** The selected box, diagram and step, by name, ID and index. */
+  /** The selected box and diagram, by name and ID. */
   readonly box?: string | undefined;
   readonly diagram?: string | undefined;
-  readonly step?: number | undefined;
+  /** Undefined while the editor is closed. */
+  readonly editor?: EditorState | undefined;
   /** The steps whose caller the user has chosen, by `callerKey`. */
   readonly chosenCallers: readonly string[];
   /** Whether a sheet without a board is graded after each edit. A board is graded in the stages that need it. */

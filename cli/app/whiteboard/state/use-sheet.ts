@@ -14,6 +14,8 @@ interface Revision {
 export interface Sheet extends Revision {
   /** Changes with the same `source` in a row are undone together. */
   readonly edit: (change: (text: string) => string, source?: string) => void;
+  /** Goes back to an earlier text, or to one that was derived from it. */
+  readonly restore: (text: string) => void;
   /** Includes the edits that have not been rendered yet. */
   readonly latestBoxIds: () => BoxIds;
   /** Undefined where there is nothing to undo or redo. */
@@ -45,6 +47,7 @@ export function useSheet(initial: string, onChange?: (text: string) => void): Sh
   return {
     ...history.present,
     edit,
+    restore: (text) => edit((now) => withHelpOf(now, text)),
     latestBoxIds,
     undo: history.past.length === 0 ? undefined : () => setHistory(undoExceptHelp(latest.current)),
     redo: history.future.length === 0 ? undefined : () => setHistory(redo(latest.current)),
@@ -56,13 +59,18 @@ export function useSheet(initial: string, onChange?: (text: string) => void): Sh
   };
 }
 
-/** Help that the user has seen stays on record. */
 function undoExceptHelp(history: History<Revision>): History<Revision> {
   const undone = undo(history);
-  let { text } = undone.present;
-  for (const note of history.present.text.match(/^help [\w-]+$/gm) ?? [])
-    if (!text.split(/\r?\n/).includes(note)) text = withChallengeNote(text, note);
+  const text = withHelpOf(history.present.text, undone.present.text);
   return { ...undone, present: { ...undone.present, text } };
+}
+
+/** Help that the user has seen stays on record. */
+function withHelpOf(later: string, earlier: string): string {
+  let text = earlier;
+  for (const note of later.match(/^help [\w-]+$/gm) ?? [])
+    if (!text.split(/\r?\n/).includes(note)) text = withChallengeNote(text, note);
+  return text;
 }
 
 function historyOf(text: string): History<Revision> {

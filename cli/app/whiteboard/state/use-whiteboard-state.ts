@@ -9,16 +9,18 @@ import {
 import type { PageData } from "../../../ui/worksheet/page-data.ts";
 import { questionsOn, runSheet } from "./run-sheet.ts";
 import { subjectOf } from "./subject-of.ts";
+import { useHeldSheet } from "./use-held-sheet.ts";
 import type { Sheet } from "./use-sheet.ts";
 import type { UiState } from "./ui-state.ts";
 import type { Whiteboard } from "./whiteboard.ts";
 
 export function useWhiteboardState(
   { system, audience, changed }: PageData,
-  sheet: Sheet,
+  editedSheet: Sheet,
   ui: UiState,
   isChallengePosed = false,
 ): Whiteboard {
+  const sheet = useHeldSheet(editedSheet, ui.editor !== undefined);
   const { text } = sheet;
   const { board, worksheet } = useMemo(() => readSheet(text), [text]);
   const subject = useMemo(
@@ -52,6 +54,7 @@ export function useWhiteboardState(
   );
   return {
     sheet,
+    editedSheet,
     ui,
     hasBoard: subject !== undefined,
     isRunnable: subject === undefined && audience === "candidate",

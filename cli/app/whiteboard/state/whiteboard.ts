@@ -12,7 +12,9 @@ import type { Sheet } from "./use-sheet.ts";
 
 /** What the whiteboard shows: the sheet, the UI state, and what follows from the two. */
 export interface Whiteboard {
+  /** While the editor is open, its text is the one from before the changes. */
   readonly sheet: Sheet;
+  readonly editedSheet: Sheet;
   readonly ui: UiState;
   readonly hasBoard: boolean;
   /** Whether the user starts and stops the grading, as on their own sheet without a board. */

@@ -16,7 +16,7 @@ import { unescaped } from "../text/edit-message.ts";
 export interface ListedStep {
   readonly step: Step;
   readonly index: number;
-  /** The displayed step number. Undefined for inferred steps and replies. */
+  /** The displayed step number. Undefined for replies, and for calls that only pass the request on. */
   readonly number: number | undefined;
   readonly isInferred: boolean;
   /** Whether kata picked its caller, where another box could make the call or the user drew no arrow. */
@@ -30,6 +30,11 @@ export interface ListedStep {
 /** A key that identifies a step, and does not change when the step is moved or gets attributes. */
 export function callerKey({ id }: Diagram, { from, to }: Link, message: string): string {
   return [id, from, to, message.split("[")[0]?.trim()].join("\n");
+}
+
+/** The number of steps before a diagram's final replies, which is where a new step goes by default. */
+export function endOf({ steps }: Diagram): number {
+  return steps.findLastIndex(({ isReply }) => !isReply) + 1;
 }
 
 export function listSteps(
@@ -65,7 +70,8 @@ export function listSteps(
     return {
       step,
       index,
-      number: isInferred || step.isReply ? undefined : (count += 1),
+      number:
+        (isInferred && !step.reading.parts[0]?.verb) || step.isReply ? undefined : (count += 1),
       isInferred,
       // Without drawn arrows, the user typed the steps, so kata guessed no caller.
       isCallerGuessed:

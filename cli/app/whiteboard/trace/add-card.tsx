@@ -4,7 +4,7 @@ import { useWithholdingSession } from "../interview/use-round.ts";
 import { useDispatch } from "../state/use-ui.ts";
 import { useWhiteboard } from "../state/whiteboard.ts";
 import { OperationField } from "./operation-field.tsx";
-import { labelOf } from "./requests.ts";
+import { labelOf } from "../steps/requests.ts";
 import { TraceCard } from "./trace-card.tsx";
 
 interface Props {

@@ -10,14 +10,13 @@ import { JobCard } from "./job-card.tsx";
 import { NewRowCard } from "./new-row-card.tsx";
 import { OperationField } from "./operation-field.tsx";
 import { useWithholdingSession } from "../interview/use-round.ts";
-import { gistOf, goalsOf, labelOf, orderedDiagrams, taskOf } from "./requests.ts";
-import { StepCard } from "./step-card.tsx";
+import { gistOf, goalsOf, labelOf, orderedDiagrams, taskOf } from "../steps/requests.ts";
 import { TextCard } from "./text-card.tsx";
 import { TraceCard } from "./trace-card.tsx";
 import type { Tracer } from "./use-tracer.ts";
 import { WorkCard } from "./work-card.tsx";
 
-export type Panel = "task" | "step" | "text" | "job" | "add" | "data" | "work";
+export type Panel = "task" | "text" | "job" | "add" | "data" | "work";
 
 interface Props {
   readonly diagram: Diagram;
@@ -70,7 +69,9 @@ export function RequestDock(props: Props): ReactElement {
         {task !== undefined && task !== gist && opener("task", "Whole problem")}
         {Object.keys(work).length > 0 && opener("work", "Heavy work")}
         {diagram.isJob && opener("job", "Job")}
-        {opener("step", "Type a step")}
+        <button type="button" onClick={() => dispatch.openEditor({ kind: "new" }, diagram.id)}>
+          Add a step
+        </button>
         {opener("text", <Icon name="katas" />, "Edit as text")}
       </div>
       <div className="request-line">
@@ -116,7 +117,6 @@ export function RequestDock(props: Props): ReactElement {
         </TraceCard>
       )}
       {panel === "work" && <WorkCard work={work} onClick={tracer.click} onClose={close} />}
-      {panel === "step" && <StepCard diagram={diagram} onClose={close} />}
       {panel === "text" && <TextCard diagram={diagram} onClose={close} />}
       {panel === "job" && diagram.isJob && <JobCard job={diagram} onClose={close} />}
       {panel === "data" && <NewRowCard onClose={close} />}

@@ -7,14 +7,14 @@ const MARGIN_PX = 36;
 
 interface Props {
   readonly steps: readonly ListedStep[];
-  readonly selected: number | undefined;
+  readonly diagram: string;
 }
 
 /** Lists a request's steps. A caller is hidden if it is the previous step's target and was not guessed. */
-export function StepStrip({ steps, selected }: Props): ReactElement {
+export function StepStrip({ steps, diagram }: Props): ReactElement {
   const dispatch = useDispatch();
   const list = useRef<HTMLOListElement>(null);
-  const latest = selected ?? steps.length - 1;
+  const latest = steps.length - 1;
   useEffect(() => {
     const item = list.current?.children[latest];
     if (item instanceof HTMLElement)
@@ -33,8 +33,7 @@ export function StepStrip({ steps, selected }: Props): ReactElement {
             <button
               type="button"
               data-inferred={isInferred || undefined}
-              aria-expanded={index === selected}
-              onClick={() => dispatch.selectStep(index === selected ? undefined : index)}
+              onClick={() => dispatch.openEditor({ kind: "step", index }, diagram)}
             >
               <span className="visually-hidden">{isInferred ? "Inferred step" : "Step"}</span>{" "}
               {number !== undefined && <b>{number}</b>}{" "}

@@ -38,7 +38,6 @@ export function traceArrows(
       ...arrow,
       state: isOnOffer ? "maybe" : own.length > 0 ? "lit" : "faint",
       isHandOff: own.length > 0 && own.every(({ step }) => step.arrow === "open"),
-      isSelected: own.some(({ index }) => index === whiteboard.ui.step),
       labels: [...numbers, ...letters],
     };
   });

@@ -13,9 +13,8 @@ interface Props {
 
 /** The one line that says what a click does now. */
 export function TracePrompt({ tracer: { from, click }, diagram, steps }: Props): ReactNode {
-  const { board, subject, ui } = useWhiteboard();
+  const { board, subject } = useWhiteboard();
   if (from !== undefined) return `The next step starts at ${from}.`;
-  if (ui.step !== undefined) return "New steps go after the selected one.";
   if (board.boxes.length < 2) return "Draw your boxes first.";
   const traced = board.diagrams.flatMap((it) => it.steps);
   for (const box of board.boxes) {

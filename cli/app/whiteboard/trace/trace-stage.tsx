@@ -4,17 +4,16 @@ import { useWindowEvent } from "../../controls/use-window-event.ts";
 import { plainBox } from "../board/box-look.ts";
 import { plainArrows } from "../board/arrow-look.ts";
 import { Canvas } from "../canvas/canvas.tsx";
+import { EditorFrame } from "../editor/editor-frame.tsx";
 import { NextButton } from "../frame/next-button.tsx";
 import { RoundContext } from "../interview/use-round.ts";
-import { isSameLink } from "../layout/link.ts";
 import { useDispatch } from "../state/use-ui.ts";
 import { useWhiteboard } from "../state/whiteboard.ts";
 import { dialectOf } from "../text/dialect.ts";
 import { listSteps } from "../steps/listed-steps.ts";
 import { type Panel, RequestDock } from "./request-dock.tsx";
-import { orderedDiagrams, untracedRequests } from "./requests.ts";
+import { orderedDiagrams, untracedRequests } from "../steps/requests.ts";
 import { RowButtons } from "./row-buttons.tsx";
-import { StepCard } from "./step-card.tsx";
 import { StepStrip } from "./step-strip.tsx";
 import { StoreCard } from "./store-card.tsx";
 import { traceArrows } from "./trace-arrows.ts";
@@ -32,6 +31,8 @@ export function TraceStage(): ReactElement {
   useEffect(() => {
     if (unselected !== undefined) dispatch.traceRequest(unselected);
   }, [unselected, dispatch]);
+  if (whiteboard.ui.editor !== undefined)
+    return <EditorFrame canvas={{ boxes: [], arrows: [] }} request={diagram?.id} />;
   if (diagram !== undefined) return <Tracing diagram={diagram} />;
   const boxes = whiteboard.board.boxes.map((box) => plainBox(whiteboard, box));
   return <Canvas boxes={boxes} arrows={plainArrows(whiteboard)} />;
@@ -42,9 +43,8 @@ function Tracing({ diagram }: { readonly diagram: Diagram }): ReactElement {
   const { board, subject, ui } = whiteboard;
   const dispatch = useDispatch();
   const steps = listSteps(board, diagram, dialectOf(subject?.task), ui.chosenCallers);
-  const selected = steps[ui.step ?? -1];
   const [openPanel, setPanel] = useState<Panel>();
-  const ownTracer = useTracer(diagram, selected?.index);
+  const ownTracer = useTracer(diagram);
   const click = (clicked: Click): void => {
     setPanel(undefined);
     ownTracer.click(clicked);
@@ -52,15 +52,13 @@ function Tracing({ diagram }: { readonly diagram: Diagram }): ReactElement {
   const tracer = { ...ownTracer, click };
   const { asked, from, isChoosing } = tracer;
   // One card is open at a time.
-  const panel = asked === undefined && selected === undefined ? openPanel : undefined;
+  const panel = asked === undefined ? openPanel : undefined;
   const showPanel = (next: Panel | undefined): void => {
     if (asked !== undefined) tracer.leave();
-    dispatch.selectStep(undefined);
     setPanel(next);
   };
   const dismiss = (): void => {
     tracer.cancel();
-    dispatch.selectStep(undefined);
     setPanel(undefined);
   };
   useWindowEvent("keydown", ({ key }) => {
@@ -86,9 +84,7 @@ function Tracing({ diagram }: { readonly diagram: Diagram }): ReactElement {
       renderRow={(box, row) => <RowButtons {...{ box, row, steps, tracer }} />}
       onBoxClick={(box) => click({ box })}
       onBoxHover={(box) => tracer.hover(box === undefined ? undefined : { box })}
-      onArrowClick={(arrow) =>
-        dispatch.selectStep(steps.find(({ step }) => isSameLink(step, arrow))?.index)
-      }
+      onArrowClick={({ from, to }) => dispatch.openEditor({ kind: "arrow", from, to }, diagram.id)}
       onPaneClick={isChoosing ? tracer.leave : dismiss}
     >
       <RequestDock
@@ -103,16 +99,13 @@ function Tracing({ diagram }: { readonly diagram: Diagram }): ReactElement {
         onPanel={showPanel}
         tracer={tracer}
       >
-        <StepStrip steps={steps} selected={selected?.index} />
+        <StepStrip steps={steps} diagram={diagram.id} />
       </RequestDock>
       {asked && isChoosing && (
         <WayQuestion key={JSON.stringify(asked)} click={asked} diagram={diagram} tracer={tracer} />
       )}
       {asked && !isChoosing && (
         <StoreCard key={asked.box} name={asked.box} diagram={diagram} tracer={tracer} />
-      )}
-      {selected && asked === undefined && (
-        <StepCard key={selected.index} diagram={diagram} step={selected.step} onClose={dismiss} />
       )}
       {(next || !isReviewLocked) && (
         <NextButton onClick={goOn}>

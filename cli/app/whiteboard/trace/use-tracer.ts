@@ -21,7 +21,7 @@ import { dialectOf } from "../text/dialect.ts";
 import { callerKey } from "../steps/listed-steps.ts";
 import { assumptionOf, noticeOf } from "./way-words.ts";
 
-/** The interaction in progress. It is reset when a step is added, removed or selected. */
+/** The interaction in progress. It is reset when a step is added or removed. */
 interface Gesture {
   /** The box at which the next step starts. */
   readonly from?: string | undefined;
@@ -56,15 +56,15 @@ export interface Tracer extends Gesture {
   readonly cancel: () => void;
 }
 
-/** Turns clicks into steps, which go after the selected one, or else to the end. */
-export function useTracer(diagram: Diagram, selected: number | undefined): Tracer {
+/** Turns clicks into steps, which go to the end. */
+export function useTracer(diagram: Diagram): Tracer {
   const { sheet, board, subject } = useWhiteboard();
   const dialect = dialectOf(subject?.task);
   const dispatch = useDispatch();
   const [stored, setStored] = useState<Gesture & { readonly moment: readonly unknown[] }>();
   const [hovered, hover] = useState<Click>();
-  const count = selected === undefined ? diagram.steps.length : selected + 1;
-  const moment = [diagram.id, count, diagram.steps.length];
+  const count = diagram.steps.length;
+  const moment = [diagram.id, count];
   const isCurrent = stored?.moment.join() === moment.join();
   if (stored !== undefined && !isCurrent) setStored(undefined);
   const gesture: Gesture = isCurrent ? stored : {};
@@ -103,8 +103,7 @@ export function useTracer(diagram: Diagram, selected: number | undefined): Trace
     const added = now.steps.length - diagram.steps.length;
     sheet.edit(keepingPlaces(() => changed));
     if (from === way.steps.at(-1)?.from) confirmCaller(way);
-    dispatch.selectStep(count < diagram.steps.length ? count + added - 1 : undefined);
-    const next = [diagram.id, count + added, diagram.steps.length + added];
+    const next = [diagram.id, count + added];
     setStored({ moment: next, notice: noticeOf(way), ...more });
   };
   /** Handles a click. `earlier` is a notice about the previous click that must still be shown. */
@@ -121,7 +120,8 @@ export function useTracer(diagram: Diagram, selected: number | undefined): Trace
       callerKey(diagram, previous, previous.text) === callerKey(diagram, only, only.words);
     if (clicked.box === from && clicked.access === undefined) setStored(undefined);
     // A second click on the same button opens its step, which can be deleted there.
-    else if (isRepeat && earlier === undefined) dispatch.selectStep(count - 1);
+    else if (isRepeat && earlier === undefined)
+      dispatch.openEditor({ kind: "step", index: count - 1 }, diagram.id);
     else if (way !== undefined && others.length === 0 && !needsRow)
       take(way, { notice: [earlier, noticeOf(way)].join(" ").trim() || undefined });
     else if (way !== undefined || needsRow)

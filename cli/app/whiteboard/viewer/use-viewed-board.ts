@@ -47,6 +47,7 @@ export function useViewedBoard(props: Omit<ViewerProps, "onShow">): [Whiteboard,
   const outcome = useMemo(() => loaded && whatIf(loaded, ui.scenario), [loaded, ui.scenario]);
   const whiteboard: Whiteboard = {
     sheet,
+    editedSheet: sheet,
     ui: showsLoad ? ui : INITIAL_UI,
     hasBoard: subject !== undefined,
     isRunnable: false,
@@ -95,6 +96,7 @@ function fixedSheet(text: string): Sheet {
     latestBoxIds: () => boxIds,
     edit() {},
     open() {},
+    restore() {},
     undo: undefined,
     redo: undefined,
     openCount: 0,

@@ -1,10 +1,6 @@
 import type { Blueprint } from "../../calculate/blueprint.ts";
 import { hasField } from "../../rules/tables/picked-fields.ts";
-import { applyLine } from "../../sheet/line/apply-line.ts";
-import { addColumn } from "../../sheet/line/own-names.ts";
-import type { LinePlace } from "../../sheet/line/step-line.ts";
 import type { Condition, FieldCondition } from "../../task/condition.ts";
-import { plainWords } from "../../text/words.ts";
 import type { OpenItem } from "./open-items.ts";
 import { ownTableName } from "./suggest/borrow-parts.ts";
 
@@ -15,9 +11,6 @@ interface MissingColumn extends FieldCondition {
   /** Whether every fix needs a column, so that no step is enough. */
   readonly isRequired: boolean;
 }
-
-/** "Expired", "expiry" and `expires_at` share this many letters. */
-const STEM_LETTERS = 5;
 
 export function missingColumn(blueprint: Blueprint, item: OpenItem): MissingColumn | undefined {
   const finding = item.findings.find(({ check }) => check.startsWith("question."));
@@ -32,21 +25,4 @@ export function missingColumn(blueprint: Blueprint, item: OpenItem): MissingColu
   const entity = design.keys.model.entities.find(({ id }) => id === column?.of);
   const isRequired = fixes.every(({ needs }) => needs.some((it) => it.anyOf.every(isMissing)));
   return column && entity && { ...column, table: ownTableName(blueprint, entity), isRequired };
-}
-
-/** Offers the column for unread words that name it, such as "check the expiry time". */
-export function offerColumn(
-  { field, table, holds, isUnique }: MissingColumn,
-  typed: string,
-  place: LinePlace,
-): { label: string; detail: string; edit: () => string } | undefined {
-  const stem = plainWords(field).slice(0, STEM_LETTERS).trim();
-  const { result, ignored } = applyLine(typed, place);
-  const unread = result === undefined ? typed : ignored.join(" ");
-  if (!unread.toLowerCase().includes(stem)) return undefined;
-  return {
-    label: `Add the column ${field} to ${table}`,
-    detail: `It holds ${holds}.`,
-    edit: () => addColumn(place.text, table, field, isUnique),
-  };
 }

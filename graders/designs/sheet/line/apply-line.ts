@@ -69,6 +69,16 @@ function applyStep(typed: string, start: LinePlace): AppliedLine {
   const read = readLine(typed, place);
   if ("note" in read) return { notes: [read.note], ignored: [], offers: read.lines };
   const line = place.dialect.isTyped ? read : asFreeText(read, typed.replace(ARROW, ""), place);
+  const applied = applyReadLine(line, place, start);
+  return applied.result ? { ...applied, notes: [...notes, ...applied.notes] } : applied;
+}
+
+/**
+ * Writes a line that is already read, or that was built from picks.
+ * @param place `start`, with the boxes that the line adds
+ */
+export function applyReadLine(line: TypedLine, place: LinePlace, start: LinePlace): AppliedLine {
+  const notes: LineNote[] = [];
   const refused = refusalOf(line, place);
   if (refused !== undefined) return refused;
 
@@ -178,7 +188,8 @@ function refusal(rule: LineNote["rule"], name: string): AppliedLine {
   return { notes: [{ rule, params: { name } }], ignored: [], offers: [] };
 }
 
-function placeIn(text: string, place: LinePlace, index: number): StepPlace {
+/** The step at an index of the same diagram, in a changed sheet. */
+export function placeIn(text: string, place: LinePlace, index: number): StepPlace {
   const diagram = diagramNow(text, place.diagram);
   return { ...place, text, diagram, at: diagram.steps[index] as Step };
 }

@@ -5,5 +5,6 @@ export { type AppliedLine, applyLine } from "./apply-line.ts";
 export { completeLine } from "./complete-line.ts";
 export { lineOf, type LinePlace, PLACEHOLDER, printLine } from "./step-line.ts";
 export { addRegistry, cacheRow, queueSteps, accessesOf } from "./reroute.ts";
+export type { StepPlace } from "./write-label.ts";
 export { ignoredText, lineNotesText } from "./line-notes.ts";
 export { stepMessage } from "../edit/step-message.ts";

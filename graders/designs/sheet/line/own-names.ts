@@ -56,7 +56,7 @@ export function addParameter(place: LinePlace, name: string): string {
 }
 
 /** Each way to add an entry to a list. Tables and operations have many notations, so the caller parses the results. */
-function withEntry(list: string, entry: string): string[] {
+export function withEntry(list: string, entry: string): string[] {
   const ends = [...list.matchAll(/(?<!\/\{\w*),?\s*[)}]/g)].map(({ index }) => index);
   const outerEnds = ends.filter(
     (end) =>

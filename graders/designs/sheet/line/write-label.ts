@@ -10,7 +10,7 @@ import { boxNamed } from "./place-step.ts";
 import type { TypedLine } from "./read-line.ts";
 import { lineOf, type LinePlace, readingAt } from "./step-line.ts";
 
-export type StepPlace = LinePlace & { readonly at: Step };
+export type StepPlace = Omit<LinePlace, "at"> & { readonly at: Step };
 
 /**
  * Writes a step's label, with its attributes in brackets. Undefined if its two boxes cannot do these operations.

@@ -166,7 +166,7 @@ function compatible(matches: readonly Match[]): Match[] {
 }
 
 /** A phrase with each value that its slot can take: the amount nearest to its term, the named columns, or else all columns. */
-export function clausesOf(
+function clausesOf(
   phrase: Phrase,
   text: string,
   columns: readonly string[],

@@ -15,7 +15,7 @@ import { ContentsButton } from "../contents-list.tsx";
 export function LevelBar(props: LevelProps): ReactElement {
   const { answer, walkThrough, entry, level } = props;
   const whiteboard = useWhiteboard();
-  const { text, edit } = whiteboard.sheet;
+  const { text, edit } = whiteboard.editedSheet;
   const { undo, redo, tidyUp } = pageActions(whiteboard, useDispatch());
   const startOver = {
     label: "Start over",

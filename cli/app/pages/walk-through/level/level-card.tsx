@@ -1,47 +1,37 @@
-import { type ReactElement, useEffect, useRef, useState } from "react";
-import { addRegistry, dollars, statementOf } from "../../../../../graders/designs/index.ts";
+import { type ReactElement, useEffect, useRef } from "react";
+import { dollars, statementOf } from "../../../../../graders/designs/index.ts";
 import { Markdown } from "../../../../ui/markdown/markdown.tsx";
 import { Banner } from "../../../../ui/parts/banner.tsx";
 import { Button } from "../../../../ui/parts/button.tsx";
 import { keptFix } from "../../../../ui/walk-through/outcome-words.ts";
-import { Icon } from "../../../controls/icon.tsx";
 import { takeFocus } from "../../../controls/take-focus.ts";
 import { withCode } from "../../../whiteboard/findings/findings.tsx";
-import { keepingPlaces } from "../../../whiteboard/layout/keep-places.ts";
 import { StateMark } from "../../../whiteboard/review/challenge-row.tsx";
 import { QuestionChoices } from "../../../whiteboard/review/choice-list.tsx";
 import { ItemPrompt } from "../../../whiteboard/review/item-prompt.tsx";
+import { UnrunChanges } from "../../../whiteboard/review/unrun-changes.tsx";
 import { useRerunNotice } from "../../../whiteboard/review/use-rerun-notice.ts";
 import type { StepEditing } from "../../../whiteboard/review/use-step-editing.ts";
-import { WrittenPart } from "../../../whiteboard/review/written-part.tsx";
-import { PolicyField } from "../../../whiteboard/sheet/policy-field.tsx";
 import { useWhiteboard } from "../../../whiteboard/state/whiteboard.ts";
 import type { LevelProps } from "../answer-props.ts";
-import { showFixes } from "../stage-state.ts";
-import { ExactEdits } from "./exact-edits.tsx";
-import { GestureHelp } from "./gesture-help.tsx";
+import { LevelHelp } from "./level-help.tsx";
 
 /** The kinds of item that have a form of their own. The others are fixed on the board. */
 const ASKING = ["choose", "proposals", "tick", "size", "partitionKey"];
 
 /** A level's column: the story, the goals, and help. Once the level is solved, our fix replaces the story. */
 export function LevelCard(props: LevelProps & { readonly steps: StepEditing }): ReactElement {
-  const { answer, learner, stage, level, verdict, steps } = props;
+  const { learner, stage, level, verdict, steps } = props;
   const {
     isSolved,
     goals,
     items: [item],
   } = verdict;
-  const { board, sheet } = useWhiteboard();
-  const [hintCount, setHintCount] = useState(0);
+  const { board, sheet, editedSheet } = useWhiteboard();
   const card = useRef<HTMLDivElement>(null);
   useEffect(() => {
     if (isSolved) card.current?.scrollIntoView({ block: "start" });
   }, [isSolved]);
-  const showHint = (): void => {
-    if (!learner.helped.has(stage.id)) learner.record({ kind: "helped", stage: stage.id });
-    setHintCount(hintCount + 1);
-  };
   const used = board.diagrams.flatMap((it) => it.steps).flatMap(({ from, to }) => [from, to]);
   const unused = board.boxes.findLast(({ name }) => !used.includes(name));
   const notice = useRerunNotice(verdict.items);
@@ -78,6 +68,7 @@ export function LevelCard(props: LevelProps & { readonly steps: StepEditing }): 
             </li>
           ))}
         </ul>
+        <UnrunChanges />
         {isSolved ? (
           <p className="level-costs">
             <span>
@@ -92,63 +83,26 @@ export function LevelCard(props: LevelProps & { readonly steps: StepEditing }): 
             <p className="technique soft" role="status">
               {sheet.text !== level.sheet && (progressOf(props, isAsked) ?? notice)}
             </p>
-            {unused && (
+            {unused && !steps.isEditing && (
               <p>
-                No step uses <b>{unused.name}</b>.{" "}
-                {unused.capacity.role === "store" || unused.kind === "queue"
-                  ? "Drag data onto it"
-                  : "Draw an arrow to it"}
-                , name it in a step, or delete it.
+                No step uses <b>{unused.name}</b> yet, so it changes nothing.
               </p>
             )}
-            {item && isAsked && steps.editing === undefined && (
+            {sheet.text === level.sheet && editedSheet.text === level.sheet && (
+              <p>Click a box, an arrow or a step, and change it. Then run your design.</p>
+            )}
+            {item && isAsked && !steps.isEditing && (
               <ItemPrompt key={item.key} item={item} steps={steps} />
             )}
-            {item?.kind === "choose" && item.answerBy === "newStep" && (
+            {!steps.isEditing && item?.kind === "choose" && item.answerBy === "newStep" && (
               <details>
                 <summary>One of my steps already does this</summary>
                 <QuestionChoices key={item.key} question={item.question} />
               </details>
             )}
-            {finding?.rule === "connection-not-recorded" && (
-              <Button
-                variant="primary"
-                onClick={() =>
-                  sheet.edit(keepingPlaces((text) => addRegistry(text, finding.params.box)))
-                }
-              >
-                Add a registry, with its write and read
-              </Button>
-            )}
-            {level.hints.slice(0, hintCount).map((hint) => (
-              <blockquote key={hint} ref={takeFocus} tabIndex={-1}>
-                <small>Hint</small> {withCode(hint)}
-              </blockquote>
-            ))}
-            {kept && hintCount > level.hints.length && (
-              <ExactEdits
-                before={stage.design}
-                after={kept.design}
-                onApply={() => sheet.edit(keepingPlaces(() => level.solvedSheet))}
-              />
-            )}
           </>
         )}
-        <div className="review-actions">
-          {!isSolved && hintCount <= level.hints.length && (
-            <Button onClick={showHint}>
-              <Icon name="hint" />{" "}
-              {hintCount === level.hints.length
-                ? "Show the exact edits"
-                : hintCount === 0
-                  ? "Hint"
-                  : "Another hint"}
-            </Button>
-          )}
-          <Button onClick={() => showFixes(stage, learner)}>
-            Show me <span className="soft">{stage.fixes.length} fixes</span>
-          </Button>
-        </div>
+        <LevelHelp {...props} />
         {isSolved && kept ? (
           <>
             <h3>Our fix: {kept.title}</h3>
@@ -156,8 +110,6 @@ export function LevelCard(props: LevelProps & { readonly steps: StepEditing }): 
           </>
         ) : (
           <>
-            {level.criteria.playsIncidents && <PolicyField offersPlay={false} />}
-            <GestureHelp levelId={`${answer.slug}/${stage.id}`} />
             <details
               open={
                 stage.question === undefined || learner.stages.get(stage.id)?.prediction === "shown"
@@ -175,7 +127,6 @@ export function LevelCard(props: LevelProps & { readonly steps: StepEditing }): 
                 See it in detail
               </Button>
             </details>
-            <WrittenPart part="dataModel" isFolded />
           </>
         )}
       </div>

@@ -3,9 +3,8 @@ import { type ReactElement, useEffect, useEffectEvent, useMemo, useRef } from "r
 import { judgeLevel } from "../../../../../graders/designs/index.ts";
 import { useShortcuts } from "../../../whiteboard/actions/use-shortcuts.ts";
 import { type KeptView, KeptViewContext } from "../../../whiteboard/canvas/kept-view.ts";
-import { EditableCanvas } from "../../../whiteboard/draw/editable-canvas.tsx";
-import { ColumnFrame } from "../../../whiteboard/frame/column-frame.tsx";
-import { useStepEditing } from "../../../whiteboard/review/use-step-editing.ts";
+import { EditorFrame } from "../../../whiteboard/editor/editor-frame.tsx";
+import { RequestSteps } from "../../../whiteboard/review/request-steps.tsx";
 import { PageContext } from "../../../whiteboard/state/page.ts";
 import { INITIAL_UI } from "../../../whiteboard/state/ui-state.ts";
 import { useSheet } from "../../../whiteboard/state/use-sheet.ts";
@@ -17,12 +16,8 @@ import { PageTurn } from "../page-turn.tsx";
 import { keepDraft, readDraft } from "./drafts.ts";
 import { LevelBar } from "./level-bar.tsx";
 import { LevelCard } from "./level-card.tsx";
-import { LevelSteps } from "./level-steps.tsx";
-import { UnusedArrow } from "./unused-arrow.tsx";
 import { useLevelEvidence } from "./use-level-evidence.ts";
-
-/** The height that the canvas keeps free for the full palette. */
-const PALETTE_PX = 72;
+import { useLevelSteps } from "./use-level-steps.ts";
 
 /** A stage that the learner fixes on an editable board. The board knows only this stage's findings. */
 export function LevelPage(props: Omit<LevelProps, "verdict">): ReactElement {
@@ -39,8 +34,8 @@ export function LevelPage(props: Omit<LevelProps, "verdict">): ReactElement {
   const graded = useWhiteboardState(page, sheet, { ...ui, view: "sheet" });
   const { subject, run } = graded;
   const verdict = useMemo(
-    () => subject && judgeLevel(subject, level, sheet.text),
-    [subject, level, sheet.text],
+    () => subject && judgeLevel(subject, level, graded.sheet.text),
+    [subject, level, graded.sheet.text],
   );
   const ownRun = useMemo(
     () =>
@@ -74,11 +69,7 @@ export function LevelPage(props: Omit<LevelProps, "verdict">): ReactElement {
 function LevelBoard(props: LevelProps): ReactElement {
   const { answer, learner, entry, stage, verdict } = props;
   const evidence = useLevelEvidence(stage, verdict);
-  const steps = useStepEditing({
-    item: verdict.items[0],
-    goodLine: evidence.blocked?.line,
-    request: stage.design.diagram,
-  });
+  const steps = useLevelSteps(props, evidence.blocked?.line);
   const recordSolution = useEffectEvent(() => {
     if (learner.stages.get(stage.id)?.solved === undefined)
       learner.record({ kind: "solved", stage: stage.id, wasHelped: learner.helped.has(stage.id) });
@@ -96,7 +87,7 @@ function LevelBoard(props: LevelProps): ReactElement {
   );
   const tray = (
     <>
-      <LevelSteps {...props} steps={steps} />
+      <RequestSteps steps={steps} isBrief={false} />
       <div className="level-evidence" tabIndex={0}>
         {evidence.tray}
       </div>
@@ -106,23 +97,16 @@ function LevelBoard(props: LevelProps): ReactElement {
     <div className="whiteboard editor level-page" data-stage="review">
       <div className="stage">
         <LevelBar {...props} />
-        <ColumnFrame
+        <EditorFrame
           label="Level"
           column={<LevelCard {...props} steps={steps} />}
           footer={footer}
           trayLabel="Steps and evidence"
           tray={tray}
-        >
-          <EditableCanvas
-            {...evidence.canvas}
-            focus={undefined}
-            bottomPx={PALETTE_PX}
-            isCompact
-            hasFullPalette
-          >
-            <UnusedArrow steps={steps} />
-          </EditableCanvas>
-        </ColumnFrame>
+          canvas={evidence.canvas}
+          request={steps.diagram?.id}
+          marks={steps.marks}
+        />
       </div>
     </div>
   );

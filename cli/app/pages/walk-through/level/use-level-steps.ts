@@ -1,0 +1,47 @@
+import {
+  type LevelVerdict,
+  loadSources,
+  readBoard,
+  type Stage,
+} from "../../../../../graders/designs/index.ts";
+import { type StepEditing, useStepEditing } from "../../../whiteboard/review/use-step-editing.ts";
+import { useWhiteboard } from "../../../whiteboard/state/whiteboard.ts";
+import type { StepMark } from "../../../whiteboard/steps/step-list.tsx";
+import type { LevelProps } from "../answer-props.ts";
+import { stepChanges } from "../step-changes.ts";
+
+/** The request that a level is about, with its steps at fault, or once it is solved, the steps of the fix. */
+export function useLevelSteps(
+  { stage, level, verdict }: LevelProps,
+  goodLine: number | undefined,
+): StepEditing {
+  const { subject, sheet } = useWhiteboard();
+  const steps = useStepEditing({ item: verdict.items[0], goodLine, request: stage.design.diagram });
+  const changes =
+    subject && verdict.isSolved ? stepChanges(subject.task, level, { sheet: sheet.text }) : [];
+  const fixed = changes.flatMap((it) => it.steps).filter(({ state }) => state !== "removed");
+  const found = [
+    fixed.map(({ step }): StepMark => ({ line: step.line, tone: "good" })),
+    steps.marks,
+    loadMarks(verdict),
+    verdict.isSolved ? [] : culpritMarks(stage, steps),
+  ];
+  return { ...steps, marks: found.find((it) => it.length > 0) ?? [] };
+}
+
+/** The step that puts the most load on the failing box. */
+function loadMarks({ calculation, findings }: LevelVerdict): StepMark[] {
+  const box = calculation.blueprint.design.boxes.find(({ name }) => name === findings[0]?.box);
+  const hop = box && loadSources(calculation, box)[0]?.hop;
+  return hop ? [{ line: hop.line, tone: "bad" }] : [];
+}
+
+/** The steps that the stage blames, while they are unchanged. */
+function culpritMarks({ culprit, design }: Stage, { diagram }: StepEditing): StepMark[] {
+  const blamed = readBoard(design.sheet)
+    .diagrams.flatMap(({ steps }) => steps)
+    .filter(({ line }) => culprit.kind === "step" && culprit.lines.includes(line));
+  return (diagram?.steps ?? [])
+    .filter(({ to, text }) => blamed.some((it) => it.to === to && it.text === text))
+    .map(({ line }) => ({ line, tone: "bad" }));
+}

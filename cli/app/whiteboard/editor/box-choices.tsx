@@ -1,0 +1,60 @@
+import type { ReactElement } from "react";
+import {
+  addBox,
+  type Box,
+  type BoxKind,
+  freeName,
+  writePositions,
+} from "../../../../graders/designs/index.ts";
+import { Icon } from "../../controls/icon.tsx";
+import { placeNear, positionsIn } from "../layout/keep-places.ts";
+import { KINDS } from "../layout/kinds.ts";
+import { useWhiteboard } from "../state/whiteboard.ts";
+import { Chip } from "./choices.tsx";
+
+interface Props {
+  readonly label: string;
+  readonly boxes: readonly Box[];
+  /** The kinds of box that can be added instead. */
+  readonly newKinds?: readonly BoxKind[];
+  /** The box beside which a new one goes. */
+  readonly near?: string | undefined;
+  readonly chosen?: string | undefined;
+  /** Gets the sheet with the box, which is not stored yet if the box is new. */
+  readonly onPick: (name: string, text: string) => void;
+}
+
+/** Picks one of the user's boxes, or a new one. */
+export function BoxChoices({
+  label,
+  boxes,
+  newKinds = [],
+  near,
+  chosen,
+  onPick,
+}: Props): ReactElement {
+  const { text } = useWhiteboard().sheet;
+  const pickNew = (kind: BoxKind): void => {
+    const name = freeName(text, KINDS[kind].name);
+    onPick(name, withBoxNear(text, name, kind, near));
+  };
+  return (
+    <div className="editor-chips" role="group" aria-label={label}>
+      {boxes.map(({ name, kind }) => (
+        <Chip key={name} isChosen={name === chosen} onClick={() => onPick(name, text)}>
+          <Icon name={kind} /> {name}
+        </Chip>
+      ))}
+      {newKinds.map((kind) => (
+        <Chip key={kind} label={`New ${KINDS[kind].name}`} onClick={() => pickNew(kind)}>
+          <Icon name="plus" /> {KINDS[kind].name}
+        </Chip>
+      ))}
+    </div>
+  );
+}
+
+function withBoxNear(text: string, name: string, kind: BoxKind, near: string | undefined): string {
+  const places = new Map(positionsIn(text)).set(name, placeNear(text, near, kind));
+  return writePositions(addBox(text, name, kind), places);
+}

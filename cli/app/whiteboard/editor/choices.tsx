@@ -1,0 +1,98 @@
+import { type ReactElement, type ReactNode, useState } from "react";
+import { Icon, type IconName } from "../../controls/icon.tsx";
+
+/* The small controls of the editor's pickers. */
+
+interface ChipProps {
+  readonly label?: string;
+  readonly isChosen?: boolean;
+  readonly onClick: () => void;
+  readonly children: ReactNode;
+}
+
+export function Chip({ label, isChosen, onClick, children }: ChipProps): ReactElement {
+  return (
+    <button
+      type="button"
+      className="editor-chip"
+      translate="no"
+      aria-label={label}
+      aria-pressed={isChosen}
+      onClick={onClick}
+    >
+      {children}
+    </button>
+  );
+}
+
+interface OptionProps {
+  readonly icon?: IconName;
+  readonly text: string;
+  readonly meaning?: string | undefined;
+  readonly isChosen?: boolean;
+  readonly onClick: () => void;
+}
+
+/** An option or an action, with what it does. */
+export function Option({ icon, text, meaning, isChosen, onClick }: OptionProps): ReactElement {
+  return (
+    <button type="button" className="editor-option" aria-pressed={isChosen} onClick={onClick}>
+      {icon && <Icon name={icon} />}
+      <span>
+        <b>{text}</b> {meaning && <small>{meaning}</small>}
+      </span>
+    </button>
+  );
+}
+
+interface EntryProps {
+  readonly label: string;
+  readonly placeholder: string;
+  readonly initial?: string;
+  readonly isFirst?: boolean;
+  /** Returns why the text cannot be taken, if it cannot. */
+  readonly onEnter: (typed: string) => string | void;
+}
+
+/** A field for one name or value. Enter takes it. */
+export function Entry({
+  label,
+  placeholder,
+  initial = "",
+  isFirst,
+  onEnter,
+}: EntryProps): ReactElement {
+  const [typed, setTyped] = useState(initial);
+  const [problem, setProblem] = useState<string>();
+  return (
+    <form
+      className="editor-entry"
+      onSubmit={(event) => {
+        event.preventDefault();
+        const refusal = onEnter(typed.trim());
+        setProblem(refusal ?? undefined);
+        if (refusal === undefined) setTyped("");
+      }}
+    >
+      <input
+        type="text"
+        data-first={isFirst || undefined}
+        aria-label={label}
+        aria-invalid={problem !== undefined}
+        placeholder={placeholder}
+        maxLength={200}
+        autoComplete="off"
+        autoCapitalize="off"
+        spellCheck={false}
+        value={typed}
+        onChange={({ target }) => setTyped(target.value)}
+      />
+      {typed !== initial && (
+        <button type="submit" className="editor-chip">
+          OK
+        </button>
+      )}
+      {problem && <p role="alert">{problem}</p>}
+    </form>
+  );
+}

@@ -1,0 +1,135 @@
+import { type ReactElement, useState } from "react";
+import {
+  type AppliedLine,
+  type Clause,
+  type ClauseOption,
+  filterClauses,
+  optionsOf,
+  type SentencePart,
+  setClause,
+  type StepPlace,
+} from "../../../../graders/designs/index.ts";
+import { Chip, Entry, Option } from "./choices.tsx";
+import { Picker } from "./picker.tsx";
+
+interface Props {
+  readonly place: StepPlace;
+  readonly own: SentencePart;
+  readonly clause: Clause;
+  readonly onApply: (applied: AppliedLine) => void;
+  readonly onClose: () => void;
+}
+
+/** What to type in a slot, by its kind. */
+const EXAMPLES: Readonly<Record<string, string>> = {
+  column: "a new column",
+  duration: "or 5m",
+  number: "or 4",
+  percent: "or 5%",
+};
+
+/** The options of one clause. One pick chooses the option and its value. */
+export function ClausePicker({ place, own, clause, onApply, onClose }: Props): ReactElement {
+  const stated = own.clauses.find((it) => it.clause.attribute === clause.attribute)?.text;
+  const choose = (option: ClauseOption, value = ""): string | undefined => {
+    const pairs = option.pairsWith(value);
+    if (pairs === undefined) return `That is not a ${option.slot?.kind ?? "value"}.`;
+    onApply(setClause(place, clause, pairs));
+    return undefined;
+  };
+  const optionRow = (option: ClauseOption): ReactElement => {
+    const { text, meaning, slot } = option;
+    if (slot === undefined)
+      return (
+        <Option
+          key={text}
+          {...{ text, meaning }}
+          isChosen={text === stated}
+          onClick={() => choose(option)}
+        />
+      );
+    return (
+      <div key={text} className="editor-option" role="group" aria-label={text}>
+        <span>
+          <b>{text}</b> {meaning && <small>{meaning}</small>}
+          <div className="editor-chips">
+            {slot.values.map((value) => (
+              <Chip
+                key={value}
+                isChosen={text.replace("…", value) === stated}
+                onClick={() => choose(option, value)}
+              >
+                {value}
+              </Chip>
+            ))}
+            <Entry
+              label={text}
+              placeholder={EXAMPLES[slot.kind] ?? ""}
+              onEnter={(typed) => choose(option, typed)}
+            />
+          </div>
+        </span>
+      </div>
+    );
+  };
+  return (
+    <Picker title={clause.name} onClose={onClose}>
+      {stated !== undefined && (
+        <Option
+          icon="trash"
+          text={`Remove “${stated}”`}
+          onClick={() => onApply(setClause(place, clause, []))}
+        />
+      )}
+      {optionsOf(clause, own.part, place).map(optionRow)}
+    </Picker>
+  );
+}
+
+interface ListProps {
+  readonly part: SentencePart["part"];
+  readonly filter?: string | undefined;
+  readonly onClause: (clause: Clause) => void;
+  readonly onNote: () => void;
+  readonly onClose: () => void;
+}
+
+/** All clauses that a step can have. Typing filters them by name, and never reorders them. */
+export function ClauseList({
+  part,
+  filter = "",
+  onClause,
+  onNote,
+  onClose,
+}: ListProps): ReactElement {
+  const [typed, setTyped] = useState(filter);
+  const clauses = filterClauses(part, typed);
+  return (
+    <Picker title="Add a clause" onClose={onClose}>
+      <input
+        type="text"
+        data-first
+        aria-label="Filter the clauses"
+        placeholder="Type to filter"
+        autoComplete="off"
+        value={typed}
+        onChange={({ target }) => setTyped(target.value)}
+        onKeyDown={({ key }) => {
+          const [only, other] = clauses;
+          if (key === "Enter" && only && !other) onClause(only);
+        }}
+      />
+      <p className="soft" role="status">
+        {clauses.length === 0 && `No clause has “${typed.trim()}” in its name.`}
+      </p>
+      <div className="editor-chips">
+        {clauses.map((clause) => (
+          <Chip key={clause.name} onClick={() => onClause(clause)}>
+            {clause.name}
+          </Chip>
+        ))}
+        <Chip onClick={onNote}>Note, not checked</Chip>
+      </div>
+    </Picker>
+  );
+}

@@ -1,0 +1,61 @@
+import { type ComponentProps, type ReactElement, type ReactNode, useMemo } from "react";
+import { readBoard } from "../../../../graders/designs/index.ts";
+import type { CanvasProps } from "../canvas/canvas.tsx";
+import { EditableCanvas } from "../draw/editable-canvas.tsx";
+import { ColumnFrame, PALETTE_PX } from "../frame/column-frame.tsx";
+import { useWhiteboard, type Whiteboard, WhiteboardContext } from "../state/whiteboard.ts";
+import type { StepMark } from "../steps/step-list.tsx";
+import { editorLooks } from "./editor-looks.ts";
+import { EditorTray } from "./editor-tray.tsx";
+import { listedDiagram } from "./listed-diagram.ts";
+
+interface Props extends Omit<ComponentProps<typeof ColumnFrame>, "children"> {
+  /** How the board looks while the editor is closed. */
+  readonly canvas: Pick<CanvasProps, "boxes" | "arrows" | "focus">;
+  /** The request that the open problem is about, and its steps at fault. */
+  readonly request?: string | undefined;
+  readonly marks?: readonly StepMark[];
+  /** Whether a click on a box belongs to the tray's own content, and so opens no editor. */
+  readonly keepsClicks?: boolean;
+  readonly children?: ReactNode;
+}
+
+/** A column, an editable board, and a tray. Selecting a box, an arrow or a step turns the tray into the editor. */
+export function EditorFrame(props: Props): ReactElement {
+  const { canvas, request, marks = [], keepsClicks = false, children, ...frame } = props;
+  const graded = useWhiteboard();
+  const edited = useMemo(() => asEdited(graded), [graded]);
+  const { editor } = graded.ui;
+  const diagram = editor && listedDiagram(edited, editor, request);
+  const tray = editor && diagram && (
+    <WhiteboardContext value={edited}>
+      <EditorTray before={graded} diagram={diagram} focus={editor.focus} marks={marks} />
+    </WhiteboardContext>
+  );
+  const looks = editor && diagram ? editorLooks(edited, graded, diagram, editor.focus) : canvas;
+  return (
+    <ColumnFrame {...frame} {...(tray && { tray, trayLabel: "Editor" })}>
+      <WhiteboardContext value={edited}>
+        <EditableCanvas {...looks} bottomPx={PALETTE_PX} isCompact hasEditor={!keepsClicks} />
+      </WhiteboardContext>
+      {children}
+    </ColumnFrame>
+  );
+}
+
+/** The whiteboard with the changes that have not run yet. They have no grade. */
+function asEdited(whiteboard: Whiteboard): Whiteboard {
+  const { editedSheet: sheet, ui } = whiteboard;
+  if (ui.editor === undefined) return whiteboard;
+  const board = readBoard(sheet.text);
+  const diagram = board.diagrams.find(({ id }) => id === ui.diagram);
+  return {
+    ...whiteboard,
+    sheet,
+    board,
+    diagram,
+    run: undefined,
+    outcome: undefined,
+    questions: [],
+  };
+}

@@ -1,0 +1,85 @@
+import { type KeyboardEvent, type ReactElement, useRef } from "react";
+import { type Diagram, findBox } from "../../../../graders/designs/index.ts";
+import { hasArrow } from "../draw/place-box.ts";
+import { keepingPlaces } from "../layout/keep-places.ts";
+import type { EditorFocus } from "../state/editor-focus.ts";
+import { useDispatch } from "../state/use-ui.ts";
+import { useWhiteboard, type Whiteboard } from "../state/whiteboard.ts";
+import type { StepMark } from "../steps/step-list.tsx";
+import { dialectOf } from "../text/dialect.ts";
+import { ArrowPane } from "./arrow-pane.tsx";
+import { BoxPane } from "./box-pane.tsx";
+import { NewStepPane } from "./new-step-pane.tsx";
+import { Pane } from "./pane.tsx";
+import { RequestPane } from "./request-pane.tsx";
+import { StepPane } from "./step-pane.tsx";
+import { type Editor, EditorContext } from "./use-editor.ts";
+
+interface Props {
+  /** The whiteboard as it was when the editor opened. */
+  readonly before: Whiteboard;
+  readonly diagram: Diagram;
+  readonly focus: EditorFocus;
+  readonly marks: readonly StepMark[];
+}
+
+/** The editor: a request's steps at the left, and the selected step, box or arrow at the right. */
+export function EditorTray({ before, diagram, focus, marks }: Props): ReactElement | undefined {
+  const { sheet, subject } = useWhiteboard();
+  const dispatch = useDispatch();
+  const beforeClose = useRef<() => boolean>(undefined);
+  if (subject === undefined) return undefined;
+  const edit: Editor["edit"] = (change) => sheet.edit(keepingPlaces(change));
+  const editor: Editor = {
+    diagram,
+    placeOf: (at) => ({ text: sheet.text, subject, dialect: dialectOf(subject.task), diagram, at }),
+    show: (next, id = diagram.id) => dispatch.openEditor(next, id),
+    edit,
+    store({ result }) {
+      if (result !== undefined) edit(() => result.text);
+      return result?.diagram.steps.indexOf(result.at);
+    },
+    beforeClose,
+    close() {
+      if (beforeClose.current?.() !== false) dispatch.closeEditor();
+    },
+    cancel() {
+      sheet.restore(before.sheet.text);
+      dispatch.closeEditor();
+    },
+  };
+  const onKeyDown = (event: KeyboardEvent): void => {
+    const isRun = event.key === "Enter" && (event.ctrlKey || event.metaKey);
+    if (event.key !== "Escape" && !isRun) return;
+    event.stopPropagation();
+    if (isRun) editor.close();
+    else dispatch.closeEditor();
+  };
+  return (
+    <EditorContext value={editor}>
+      <div className="editor-tray" role="presentation" onKeyDown={onKeyDown}>
+        <RequestPane before={before} focus={focus} marks={marks} />
+        <FocusPane diagram={diagram} focus={focus} />
+      </div>
+    </EditorContext>
+  );
+}
+
+/** An undo may have removed what was selected. */
+function FocusPane({ diagram, focus }: Pick<Props, "diagram" | "focus">): ReactElement {
+  const { board, sheet, ui } = useWhiteboard();
+  const box = findBox(board, ui.box);
+  const step = focus.kind === "step" ? diagram.steps[focus.index] : undefined;
+  const key = JSON.stringify([diagram.id, focus]);
+  if (focus.kind === "step" && step) return <StepPane key={key} step={step} focus={focus} />;
+  if (focus.kind === "new") return <NewStepPane key={key} focus={focus} />;
+  if (focus.kind === "box" && box)
+    return <BoxPane key={sheet.boxIds.get(box.name)} box={box} focus={focus} />;
+  if (focus.kind === "arrow" && hasArrow(board, focus))
+    return <ArrowPane key={`${focus.from}\n${focus.to}`} focus={focus} />;
+  return (
+    <Pane title="Change your design" takesFocus={focus.kind === "request" && !focus.keepsFocus}>
+      <p className="editor-help">Click a step, a box or an arrow.</p>
+    </Pane>
+  );
+}

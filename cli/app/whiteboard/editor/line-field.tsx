@@ -1,0 +1,149 @@
+import { type ReactElement, useEffect, useId, useRef, useState } from "react";
+import {
+  type AppliedLine,
+  applyLine,
+  type Clause,
+  filterClauses,
+  lineNotesText,
+  lineOf,
+  type LinePlace,
+  printLine,
+  setStepNote,
+} from "../../../../graders/designs/index.ts";
+import { Chip } from "./choices.tsx";
+import { useEditor } from "./use-editor.ts";
+
+const MAX_LINE_LENGTH = 600;
+/** The doubts whose answers are the design's own boxes, tables and steps. For any other, an answer would be a guess. */
+const ANSWERABLE = new Set([undefined, "data", "transaction"]);
+
+interface Props {
+  readonly place: LinePlace;
+  /** Why the last pick was refused, or what else it has changed. */
+  readonly notice: string | undefined;
+  /** The box that the user has chosen to make a new step. */
+  readonly caller?: string | undefined;
+  readonly takesFocus?: boolean | undefined;
+  readonly onApply: (applied: AppliedLine) => void;
+  readonly onClause?: (clause: Clause) => void;
+}
+
+/** A step as one line of text. It says how kata reads the line before Enter stores it, and suggests nothing. */
+export function LineField(props: Props): ReactElement {
+  const { place, notice, caller, takesFocus, onApply, onClause } = props;
+  const id = useId();
+  const { beforeClose } = useEditor();
+  const field = useRef<HTMLInputElement>(null);
+  const { at, part = 0 } = place;
+  const old = lineOf(place);
+  const initial = printLine(old);
+  const [draft, setDraft] = useState<string>();
+  const typed = draft ?? initial;
+  const isChanged = typed.trim() !== "" && typed.trim() !== initial;
+  const applied = isChanged
+    ? applyLine(caller && !/->|→/.test(typed) ? `${caller} -> : ${typed}` : typed, place)
+    : undefined;
+  const submit = (line = applied): boolean => {
+    if (line?.result !== undefined) {
+      setDraft(undefined);
+      onApply(line);
+    } else if (line !== undefined) field.current?.focus();
+    return line === undefined || line.result !== undefined;
+  };
+  useEffect(() => {
+    beforeClose.current = submit;
+    return () => {
+      beforeClose.current = undefined;
+    };
+  });
+
+  const added = (typed.startsWith(initial) ? typed.slice(initial.length) : typed).replace(
+    /^[ ,]+/,
+    "",
+  );
+  const isUnread = applied !== undefined && (!applied.result || applied.ignored.length > 0);
+  const own = old.parts[part];
+  const clauses = isUnread && own && onClause ? filterClauses(own, added) : [];
+  const offers = ANSWERABLE.has(applied?.notes[0]?.params.about) ? (applied?.offers ?? []) : [];
+  const canBeNote =
+    applied?.notes[0]?.rule === "doubt" && typeof at !== "number" && own?.verb !== "";
+  return (
+    <div className="editor-line">
+      <div id={id} role="status">
+        {applied ? <Reading applied={applied} /> : notice && <p>{notice}</p>}
+      </div>
+      {(clauses.length + offers.length > 0 || canBeNote) && (
+        <div className="editor-chips">
+          {clauses.map((clause) => (
+            <Chip
+              key={clause.name}
+              onClick={() => {
+                setDraft(undefined);
+                onClause?.(clause);
+              }}
+            >
+              {clause.name}
+            </Chip>
+          ))}
+          {offers.map(({ label, detail, line }) => (
+            <Chip key={line} onClick={() => submit(applyLine(line, place)) || setDraft(line)}>
+              {applied?.notes[0]?.params.about === "transaction" ? detail : label}
+            </Chip>
+          ))}
+          {canBeNote && (
+            <Chip onClick={() => submit(setStepNote({ ...place, at }, added))}>
+              Keep as a note, not checked
+            </Chip>
+          )}
+        </div>
+      )}
+      <label>
+        Or type it
+        <input
+          ref={field}
+          type="text"
+          autoFocus={takesFocus}
+          aria-label={typeof at === "number" ? "New step" : "Step"}
+          aria-describedby={id}
+          placeholder="One line of SQL, Redis or kata’s verbs"
+          maxLength={MAX_LINE_LENGTH}
+          spellCheck={false}
+          autoComplete="off"
+          autoCapitalize="off"
+          value={typed}
+          onChange={({ target }) => setDraft(target.value)}
+          onKeyDown={({ key, ctrlKey, metaKey }) =>
+            key === "Enter" && !ctrlKey && !metaKey && submit()
+          }
+        />
+      </label>
+    </div>
+  );
+}
+
+/** How kata reads a line, which words are only a note, and what else the line changes. */
+function Reading({ applied }: { readonly applied: AppliedLine }): ReactElement {
+  const { result, ignored, notes } = applied;
+  const { about, name } = notes[0]?.params ?? {};
+  if (result === undefined)
+    return (
+      <p className="problem">
+        {ANSWERABLE.has(about) || name === ""
+          ? lineNotesText(notes)
+          : `kata cannot read “${name}”, and does not guess. Build the step above.`}
+      </p>
+    );
+  return (
+    <p>
+      Enter stores{" "}
+      <b translate="no">
+        {result.at.from} → {result.at.to}: {printLine(lineOf(result))}
+      </b>
+      .{" "}
+      <span className="problem">
+        {ignored.length > 0 && `Note, not checked: “${ignored.join(", ")}”. `}
+        {lineNotesText(notes)}
+      </span>
+    </p>
+  );
+}

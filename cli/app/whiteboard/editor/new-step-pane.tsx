@@ -1,0 +1,162 @@
+import { type ReactElement, useState } from "react";
+import {
+  addJob,
+  addPickedStep,
+  type AppliedLine,
+  type Box,
+  boxTargets,
+  currentBroker,
+  currentServer,
+  diagramNow,
+  findBox,
+  lineNotesText,
+  type LinePlace,
+  readBoard,
+  serversFor,
+  type StepTarget,
+  tableTargets,
+} from "../../../../graders/designs/index.ts";
+import type { NewStepFocus } from "../state/editor-focus.ts";
+import { useWhiteboard } from "../state/whiteboard.ts";
+import { endOf } from "../steps/listed-steps.ts";
+import { BoxChoices } from "./box-choices.tsx";
+import { LineField } from "./line-field.tsx";
+import { NewTarget } from "./new-target.tsx";
+import { Pane } from "./pane.tsx";
+import { Picker } from "./picker.tsx";
+import { Slot } from "./step-sentence.tsx";
+import { TargetGrid } from "./target-grid.tsx";
+import { useEditor } from "./use-editor.ts";
+
+/** A verb and its target that wait for their caller. */
+interface Pick {
+  readonly target: StepTarget;
+  readonly verb: string;
+}
+
+/** The blank that opens with a new step, by its verb. */
+const FIRST_BLANKS: Readonly<Record<string, string>> = { update: "set" };
+
+/** A new step. One pick chooses its verb and its target, from the user's own tables and boxes. */
+export function NewStepPane({ focus }: { readonly focus: NewStepFocus }): ReactElement {
+  const { board } = useWhiteboard();
+  const { diagram, placeOf, store, show, edit } = useEditor();
+  const start = placeOf(Math.min(focus.count ?? endOf(diagram), diagram.steps.length));
+  const place = focus.startsJob ? inNewJob(start) : start;
+  const isJobStart = place.diagram.isJob && place.diagram.steps.length === 0;
+  const [chosen, setChosen] = useState(focus.from);
+  const caller = findBox(board, chosen) ?? currentServer(place);
+  const [open, setOpen] = useState<"caller" | "target" | Pick | undefined>(
+    isJobStart && caller === undefined ? "caller" : undefined,
+  );
+  const [notice, setNotice] = useState(focus.notice);
+
+  const add = (from: string | undefined, { target, verb }: Pick, text = place.text): void => {
+    const now = { ...place, text, diagram: diagramNow(text, place.diagram) };
+    const applied = addPickedStep(now, { from, to: target.box.name, verb, data: target.data });
+    const [index, said] = [store(applied), lineNotesText(applied.notes)];
+    const opens = isJobStart && verb !== "deliver" ? "every" : FIRST_BLANKS[verb];
+    if (index === undefined) setNotice(said);
+    else show({ kind: "step", index, opens, notice: said }, place.diagram.id);
+  };
+  const pick = (target: StepTarget, verb: string): void => {
+    const isFromServer = caller === undefined || caller.capacity.role === "logic";
+    if (verb === "deliver" && isFromServer)
+      return add(currentBroker(place)?.name, { target, verb });
+    const isClientsCall = ["call", "connect"].includes(verb) && target.box.kind !== "external";
+    if (caller !== undefined || isClientsCall) return add(caller?.name, { target, verb });
+    const [only, other] = serversFor(place, target.box);
+    if (only && !other) add(only.name, { target, verb });
+    else setOpen({ target, verb });
+  };
+  // Typed steps follow each other, so the next line can start at once.
+  const addTyped = (applied: AppliedLine): void => {
+    const [index, said] = [store(applied), lineNotesText(applied.notes)];
+    const added = (applied.result?.diagram.steps.length ?? 0) - place.diagram.steps.length;
+    if (index === undefined) return;
+    const count = Math.max(index + 1, Number(place.at) + added);
+    show({ kind: "new", count, notice: said, isTyping: true }, place.diagram.id);
+  };
+  const isOffered = ({ box }: StepTarget): boolean =>
+    focus.to === undefined || box.name === focus.to;
+  const close = (): void => setOpen(undefined);
+  const subtitle = (
+    <span className="editor-caller">
+      in{" "}
+      <Slot
+        label="Box that makes the step"
+        isOpen={open === "caller"}
+        onClick={() => setOpen("caller")}
+      >
+        {caller?.name}
+      </Slot>
+    </span>
+  );
+  const waiting = typeof open === "object" ? open : undefined;
+  return (
+    <Pane
+      title="New step"
+      takesFocus={open === undefined && !focus.isTyping && !focus.keepsFocus}
+      subtitle={subtitle}
+      footer={
+        <LineField
+          place={place}
+          caller={chosen}
+          notice={notice}
+          takesFocus={focus.isTyping}
+          onApply={addTyped}
+        />
+      }
+    >
+      {open === undefined && (
+        <TargetGrid
+          tables={tableTargets(place, caller).filter(isOffered)}
+          boxes={boxTargets(place, caller).filter(isOffered)}
+          onPick={pick}
+          onNew={() => setOpen("target")}
+        />
+      )}
+      {open === "target" && <NewTarget near={caller?.name} box={focus.to} onClose={close} />}
+      {(open === "caller" || waiting) && (
+        <Picker
+          title={isJobStart ? "Which box runs the job?" : "Which box makes this step?"}
+          onClose={close}
+        >
+          <BoxChoices
+            label="Boxes"
+            boxes={board.boxes
+              .filter((box) => isServer(box) || !(waiting ?? isJobStart))
+              .toSorted((a, b) => Number(isServer(b)) - Number(isServer(a)))}
+            newKinds={["service", "worker"]}
+            near={caller?.name}
+            chosen={caller?.name}
+            onPick={(name, text) => {
+              if (waiting) return add(name, waiting, withPlace(text, place));
+              edit(() => text);
+              setChosen(name);
+              close();
+            }}
+          />
+        </Picker>
+      )}
+    </Pane>
+  );
+}
+
+function isServer({ capacity }: Box): boolean {
+  return capacity.role === "logic";
+}
+
+/** A sheet that has a place's diagram, which a new job is not stored in until it has a step. */
+function withPlace(text: string, { diagram }: LinePlace): string {
+  return readBoard(text).diagrams.some(({ id }) => id === diagram.id) ? text : addJob(text);
+}
+
+/** The start of a job without steps. The job is stored with its first step. */
+function inNewJob(place: LinePlace): LinePlace {
+  for (const text of [place.text, addJob(place.text)]) {
+    const job = readBoard(text).diagrams.find(({ isJob, steps }) => isJob && steps.length === 0);
+    if (job !== undefined) return { ...place, text, diagram: job, at: 0 };
+  }
+  return place;
+}

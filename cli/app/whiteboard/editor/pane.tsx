@@ -1,0 +1,46 @@
+import type { ReactElement, ReactNode } from "react";
+import { Button } from "../../../ui/parts/button.tsx";
+import { takeFocus } from "../../controls/take-focus.ts";
+import { useWhiteboard } from "../state/whiteboard.ts";
+import { useEditor } from "./use-editor.ts";
+
+interface Props {
+  readonly title: ReactNode;
+  /** A box or an arrow leaves the focus on the board, where its keys work. */
+  readonly takesFocus?: boolean;
+  /** What follows the title, and what precedes the main buttons. */
+  readonly subtitle?: ReactNode;
+  readonly tools?: ReactNode;
+  readonly footer?: ReactNode;
+  readonly children: ReactNode;
+}
+
+/** The right side of the editor, with the buttons that run or cancel all changes. */
+export function Pane({
+  title,
+  takesFocus,
+  subtitle,
+  tools,
+  footer,
+  children,
+}: Props): ReactElement {
+  const { ui } = useWhiteboard();
+  const { close, cancel } = useEditor();
+  return (
+    <div className="editor-pane">
+      <header>
+        <h2 ref={takesFocus ? takeFocus : undefined} tabIndex={-1}>
+          {title}
+        </h2>
+        {subtitle}
+        <div className="editor-tools">{tools}</div>
+        <Button onClick={cancel}>Cancel</Button>
+        <Button variant="primary" aria-keyshortcuts="Control+Enter" onClick={close}>
+          {ui.stage === "trace" ? "Done" : "Run it"}
+        </Button>
+      </header>
+      <div className="editor-body">{children}</div>
+      {footer && <footer>{footer}</footer>}
+    </div>
+  );
+}

@@ -1,0 +1,46 @@
+import { type ReactElement, type ReactNode, useEffect, useRef } from "react";
+import { IconButton } from "../../controls/icon.tsx";
+
+interface Props {
+  readonly title: string;
+  readonly onClose: () => void;
+  readonly children: ReactNode;
+}
+
+/** The choices for one slot or action, inside the tray. It takes the focus, and gives it back when it closes. */
+export function Picker({ title, onClose, children }: Props): ReactElement {
+  const frame = useRef<HTMLElement>(null);
+  useEffect(() => {
+    const [picker, opener] = [frame.current, document.activeElement];
+    const heading = picker?.closest(".editor-pane")?.querySelector("h2");
+    if (picker?.contains(opener) !== true)
+      (picker?.querySelector<HTMLElement>("[data-first]") ?? picker)?.focus({
+        preventScroll: true,
+      });
+    return () => {
+      if (document.activeElement !== document.body) return;
+      const next = opener instanceof HTMLElement && opener.isConnected ? opener : heading;
+      next?.focus({ preventScroll: true });
+    };
+  }, []);
+  return (
+    <section
+      ref={frame}
+      className="editor-picker"
+      role="group"
+      aria-label={title}
+      tabIndex={-1}
+      onKeyDown={(event) => {
+        if (event.key !== "Escape") return;
+        event.stopPropagation();
+        onClose();
+      }}
+    >
+      <header>
+        <h3>{title}</h3>
+        <IconButton icon="remove" label="Close" onClick={onClose} />
+      </header>
+      {children}
+    </section>
+  );
+}

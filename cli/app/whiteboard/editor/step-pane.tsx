@@ -1,0 +1,90 @@
+import { type KeyboardEvent, type ReactElement, useState } from "react";
+import {
+  type AppliedLine,
+  findBox,
+  lineNotesText,
+  sentenceOf,
+  type Step,
+} from "../../../../graders/designs/index.ts";
+import type { StepFocus } from "../state/editor-focus.ts";
+import { useWhiteboard } from "../state/whiteboard.ts";
+import { listSteps } from "../steps/listed-steps.ts";
+import { LineField } from "./line-field.tsx";
+import { Pane } from "./pane.tsx";
+import { type OpenSlot, slotFor } from "./open-slot.ts";
+import { SlotPicker } from "./slot-picker.tsx";
+import { Slot, StepSentence } from "./step-sentence.tsx";
+import { StepTools } from "./step-tools.tsx";
+import { useEditor } from "./use-editor.ts";
+
+/** These notes repeat what the sentence shows. */
+const UNSAID = new Set(["removed", "unchanged", "joined"]);
+
+/** One step, as a sentence with slots and as a line of text. Each pick is stored at once. */
+export function StepPane({ step, focus }: { step: Step; focus: StepFocus }): ReactElement {
+  const { board } = useWhiteboard();
+  const { diagram, placeOf, store, show } = useEditor();
+  const place = placeOf(step);
+  const sentence = sentenceOf(place);
+  const [slot, setSlot] = useState<OpenSlot | undefined>(() => slotFor(sentence, focus));
+  const [notice, setNotice] = useState(focus.notice);
+  const apply = (applied: AppliedLine, next?: OpenSlot): void => {
+    const index = store(applied);
+    const said = lineNotesText(applied.notes.filter(({ rule }) => !UNSAID.has(rule)));
+    setNotice(said);
+    if (index === undefined) return;
+    setSlot(next);
+    if (index !== focus.index) show({ kind: "step", index, notice: said });
+  };
+  // Typing anywhere in the sentence filters the clauses.
+  const onKeyDown = (event: KeyboardEvent): void => {
+    const { key, target, ctrlKey, metaKey, altKey } = event;
+    const isInField = target instanceof Element && target.matches("input, textarea");
+    if (isInField || ctrlKey || metaKey || altKey || !/^\p{L}$/u.test(key)) return;
+    event.preventDefault();
+    setSlot({ kind: "more", part: slot?.part ?? 0, filter: key });
+  };
+  const number = listSteps(board, diagram, place.dialect, [])[focus.index]?.number;
+  const isInServer = findBox(board, step.from)?.capacity.role === "logic";
+  const caller = (
+    <span className="editor-caller">
+      {isInServer ? "in" : "from"}{" "}
+      <Slot
+        label="Box that makes the step"
+        isOpen={slot?.kind === "caller"}
+        onClick={() => setSlot({ kind: "caller", part: 0 })}
+      >
+        {step.from}
+      </Slot>
+    </span>
+  );
+  return (
+    <div className="editor-keys" role="presentation" onKeyDown={onKeyDown}>
+      <Pane
+        title={number === undefined ? "Step" : `Step ${number}`}
+        takesFocus={focus.opens === undefined}
+        subtitle={caller}
+        tools={<StepTools place={place} onApply={apply} />}
+        footer={
+          <LineField
+            place={{ ...place, part: focus.part }}
+            notice={notice}
+            onApply={apply}
+            onClause={(clause) => setSlot({ kind: "clause", part: focus.part ?? 0, clause })}
+          />
+        }
+      >
+        <StepSentence step={step} sentence={sentence} open={slot} onOpen={setSlot} />
+        {slot && (
+          <SlotPicker
+            key={JSON.stringify(slot)}
+            place={{ ...place, part: slot.part }}
+            {...{ sentence, slot }}
+            onOpen={setSlot}
+            onApply={apply}
+          />
+        )}
+      </Pane>
+    </div>
+  );
+}

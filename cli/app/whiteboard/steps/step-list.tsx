@@ -1,0 +1,153 @@
+import { type ReactElement, type ReactNode, useEffect, useRef, useState } from "react";
+import {
+  type ColumnValue,
+  type Diagram,
+  findBox,
+  sentenceOf,
+  type Step,
+  type StepPlace,
+  UNKNOWN_VALUE,
+} from "../../../../graders/designs/index.ts";
+import { useWhiteboard } from "../state/whiteboard.ts";
+import { dialectOf } from "../text/dialect.ts";
+import { unescaped } from "../text/edit-message.ts";
+import { listSteps } from "./listed-steps.ts";
+
+/** A highlight on the step at a line of the sheet. */
+export interface StepMark {
+  readonly line: number;
+  readonly part?: number | undefined;
+  /** The attribute that kata asks about. */
+  readonly asked?: string | undefined;
+  readonly tone: "warn" | "bad" | "good" | "new";
+  readonly tag?: string | undefined;
+}
+
+interface Props {
+  readonly diagram: Diagram;
+  readonly marks: readonly StepMark[];
+  readonly selected?: readonly Step[];
+  /** Whether a long request shows only the marked steps and their neighbors. */
+  readonly isBrief?: boolean;
+  /** A row that stands after this many steps. */
+  readonly inserted?: { readonly count: number; readonly row: ReactNode } | undefined;
+  readonly onStep: (step: Step) => void;
+  readonly onAdd: () => void;
+}
+
+const MAX_BRIEF_STEPS = 4;
+/** How a verb leads to its box, where that is not "to". */
+const PREPOSITIONS: Readonly<Record<string, string>> = { call: "", work: "in" };
+
+/** A request's steps, under the names of the boxes that make them. Calls that only pass the request on are folded. */
+export function StepList(props: Props): ReactNode {
+  const { diagram, marks, selected = [], isBrief = false, inserted, onStep, onAdd } = props;
+  const { sheet, board, subject } = useWhiteboard();
+  const [showsAll, setShowsAll] = useState(false);
+  const list = useRef<HTMLDivElement>(null);
+  const currentLine = (selected[0] ?? marks[0])?.line;
+  useEffect(() => scrollToCurrent(list.current), [currentLine, inserted?.count]);
+  if (subject === undefined) return undefined;
+  const { steps } = diagram;
+  const dialect = dialectOf(subject.task);
+  const markOf = (step: Step | undefined): StepMark | undefined =>
+    marks.find(({ line }) => line === step?.line);
+  const all = listSteps(board, diagram, dialect, []);
+  const listed = all.filter(({ step, isInferred, tags }) => {
+    const isBare = isInferred && tags.length === 0 && step.reading.parts[0]?.verb === "";
+    return (
+      showsAll ||
+      !isBare ||
+      selected.includes(step) ||
+      markOf(step)?.tone === "bad" ||
+      markOf(step)?.tone === "warn"
+    );
+  });
+  const isFolded =
+    isBrief && !showsAll && listed.length > MAX_BRIEF_STEPS && listed.some((it) => markOf(it.step));
+  const shown = listed.filter(
+    (_, at) => !isFolded || listed.slice(Math.max(0, at - 1), at + 2).some((it) => markOf(it.step)),
+  );
+  const items = shown.map(({ step, index, number }, at) => (
+    <li key={index}>
+      {shown[at - 1]?.step.from !== step.from && <small translate="no">{step.from}</small>}
+      <button
+        type="button"
+        className="step-line"
+        data-mark={markOf(step)?.tone}
+        aria-current={selected.includes(step) || undefined}
+        onClick={() => onStep(step)}
+      >
+        <i>{number ?? "·"}</i>{" "}
+        <StepWords place={{ text: sheet.text, subject, dialect, diagram, at: step }} />{" "}
+        {markOf(step)?.tag && <em>{markOf(step)?.tag}</em>}
+      </button>
+    </li>
+  ));
+  if (inserted !== undefined) {
+    const position = shown.filter(({ index }) => index < inserted.count).length;
+    items.splice(position, 0, <li key="new">{inserted.row}</li>);
+  }
+  return (
+    <div ref={list} className="step-list">
+      <ol aria-label="Steps">{items}</ol>
+      <div className="step-list-tools">
+        <button type="button" onClick={onAdd}>
+          + Add a step
+        </button>
+        {(showsAll || shown.length < steps.length) && (
+          <button type="button" onClick={() => setShowsAll(!showsAll)}>
+            {showsAll ? "Show fewer" : `Show all ${steps.length} steps`}
+          </button>
+        )}
+      </div>
+    </div>
+  );
+}
+
+/** Only the list scrolls, so that a narrow screen stays where it is. */
+function scrollToCurrent(list: HTMLElement | null): void {
+  const step = list?.querySelector("[aria-current]") ?? list?.querySelector("[data-mark]");
+  if (!list || !step) return;
+  const [frame, own] = [list.getBoundingClientRect(), step.getBoundingClientRect()];
+  if (own.top < frame.top || own.bottom > frame.bottom - own.height)
+    list.scrollTop += own.top - frame.top - frame.height / 3;
+}
+
+/** A step's verb, data and box, and then its clauses. */
+function StepWords({ place }: { readonly place: StepPlace }): ReactElement {
+  const { board } = useWhiteboard();
+  const { parts } = sentenceOf(place);
+  const { from, to, text } = place.at;
+  if (parts.length === 0) return <span translate="no">{unescaped(text)}</span>;
+  const words = parts.map(({ part, verb, set, where, clauses }, at) => {
+    const hasTable = part.data !== "" && verb !== "call";
+    const details = [
+      set.length > 0 && `set ${set.map(comparisonText).join(", ")}`,
+      where.length > 0 && `where ${where.map(comparisonText).join(" and ")}`,
+      ...clauses.map((it) => it.text),
+    ].filter(Boolean);
+    const box = from === to && findBox(board, to) ? "its memory" : to;
+    return (
+      <span key={at}>
+        {at > 0 && " + "}
+        {verb} {!hasTable && `${PREPOSITIONS[verb] ?? "to"} `}
+        <b>{hasTable ? part.data : to}</b>
+        {hasTable && at === 0 && verb !== "work" && <span className="soft"> in {box}</span>}
+        {details.length > 0 && <span className="step-details"> {details.join(", ")}</span>}
+      </span>
+    );
+  });
+  return <span translate="no">{words}</span>;
+}
+
+export function comparisonText({ column, value }: ColumnValue): string {
+  return `${column} = ${valueText(value)}`;
+}
+
+/** A constant as SQL writes it. */
+export function valueText(value: string): string {
+  return value === UNKNOWN_VALUE || /^(?:-?[\d.]+|true|false|null)$/.test(value)
+    ? value
+    : `'${value}'`;
+}

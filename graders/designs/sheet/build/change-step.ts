@@ -1,0 +1,166 @@
+import { type ColumnValue, storeColumnValues } from "../../task/column-values.ts";
+import { findName } from "../../text/names.ts";
+import { printMessage } from "../drawing/step-label.ts";
+import { addStepBeside, changeStep } from "../edit/edit-steps.ts";
+import { findTable } from "../edit/edit-tables.ts";
+import { findBox, readBoard } from "../edit/read-board.ts";
+import { addClauses } from "../line/add-clauses.ts";
+import { type AppliedLine, applyReadLine, placeIn } from "../line/apply-line.ts";
+import { addColumn, columnsOf } from "../line/own-names.ts";
+import { lineOf, type LinePart, printLine, type StepLine } from "../line/step-line.ts";
+import type { StepPlace } from "../line/write-label.ts";
+import type { Pairs } from "../reader/brackets.ts";
+import { clausesFor } from "./clause-options.ts";
+import type { Clause } from "./clause-table.ts";
+import { partOfVerb } from "./verbs.ts";
+
+/* The editor's changes to one step. They read no words, so each does exactly what was picked. `place.part` is the part. */
+
+/** What a change says besides the step's parts and timing. What it leaves out stays. */
+interface Ends {
+  readonly from?: string | undefined;
+  readonly to?: string | undefined;
+  readonly note?: string;
+}
+
+/** Fills in a clause, or removes it if `pairs` is empty. */
+export function setClause(place: StepPlace, clause: Clause, pairs: Pairs): AppliedLine {
+  const line = lineOf(place);
+  const part = partAt(line, place);
+  if (clause.isTiming) {
+    line.timing.delete(clause.attribute);
+    return writeStep(place, { ...line, timing: new Map([...line.timing, ...pairs]) });
+  }
+  const { attributes } = part;
+  const ownerOfColumn = attributes.get("key") === "caller" ? "key" : "guard";
+  if (clause.attribute === ownerOfColumn) attributes.delete("column");
+  attributes.delete(clause.attribute);
+  const added = { parts: [{ ...part, attributes: new Map(pairs) }], timing: new Map() };
+  return writeStep(place, addClauses(line, added, place.part));
+}
+
+/** Replaces the values that a part sets, or that its rows must have. A new column is added to the table. */
+export function setValues(
+  place: StepPlace,
+  attribute: "set" | "where",
+  values: readonly ColumnValue[],
+): AppliedLine {
+  const pairs: Pairs = values.length > 0 ? [[attribute, storeColumnValues(values)]] : [];
+  const { data } = partAt(lineOf(place), place);
+  const applied = setClause(place, { name: attribute, attribute }, pairs);
+  let { result, notes } = applied;
+  if (result === undefined || findTable(result.text, data) === undefined) return applied;
+  const index = result.diagram.steps.indexOf(result.at);
+  for (const { column } of values) {
+    if (findName(columnsOf(result.text, data), column) !== undefined) continue;
+    result = placeIn(addColumn(result.text, data, column, false), result, index);
+    notes = [...notes, { rule: "new-column", params: { name: column, owner: data } }];
+  }
+  return { ...applied, result, notes };
+}
+
+/** Changes a part's verb, data or box. It keeps the clauses that the new verb can have. */
+export function setOperation(
+  place: StepPlace,
+  { verb, data, to }: { readonly verb: string; readonly data: string; readonly to?: string },
+): AppliedLine {
+  const line = lineOf(place);
+  const old = partAt(line, place);
+  const part = partOfVerb(verb, data);
+  const kept = ["where", ...clausesFor(part).map(({ attribute }) => attribute)];
+  for (const [name, value] of old.attributes) {
+    const isAboutColumns = ["set", "where", "column"].includes(name);
+    const fits = part.verb === old.verb || kept.includes(name);
+    if (name !== "mode" && fits && (data === old.data || !isAboutColumns))
+      part.attributes.set(name, value);
+  }
+  // A part that goes to another box leaves its transaction first.
+  if (to !== undefined && to !== place.at.to && line.parts.length > 1) {
+    const { result } = splitPart(place);
+    return result
+      ? setOperation({ ...result, part: 0 }, { verb, data, to })
+      : writeStep(place, line);
+  }
+  return writeStep(place, { ...line, parts: line.parts.with(place.part ?? 0, part) }, { to });
+}
+
+/** Lets another box make the step. */
+export function moveToCaller(place: StepPlace, from: string): AppliedLine {
+  const isInOwnMemory = place.at.from === place.at.to;
+  return writeStep(place, lineOf(place), { from, to: isInOwnMemory ? from : undefined });
+}
+
+export function setStepNote(place: StepPlace, note: string): AppliedLine {
+  return writeStep(place, lineOf(place), { note: note.replace(/[[\]]/g, "").trim() });
+}
+
+/** Puts a step in the transaction of the step before it. In the same store, the two become one step. */
+export function joinPrevious(place: StepPlace): AppliedLine {
+  const { diagram, at: step } = place;
+  const previous = diagram.steps[diagram.steps.indexOf(step) - 1];
+  const { parts } = lineOf(place);
+  const earlier = previous && lineOf({ ...place, at: previous });
+  const canMerge =
+    previous?.to === step.to &&
+    previous.from === step.from &&
+    previous.frames.at(-1)?.line === step.frames.at(-1)?.line &&
+    [...parts, ...(earlier?.parts ?? [])].every(
+      ({ verb }) => verb === "write" || verb === "delete",
+    ) &&
+    parts.length === 1 &&
+    earlier?.parts.every(({ data }) => data !== parts[0]?.data);
+  if (!canMerge || previous === undefined || earlier === undefined)
+    return setClause({ ...place, part: 0 }, { name: "", attribute: "commit" }, [
+      ["commit", "together"],
+    ]);
+  parts[0]?.attributes.delete("commit");
+  return writeStep({ ...place, at: previous }, { ...earlier, parts: [...earlier.parts, ...parts] });
+}
+
+/** Takes a part out of its transaction, and makes it a step of its own. */
+export function splitPart(place: StepPlace): AppliedLine {
+  const { text, diagram, at: step, part: at = 0 } = place;
+  const { parts } = lineOf(place);
+  const labelOf = (own: readonly LinePart[], comment: string): string =>
+    printMessage({
+      parts: own.map(({ verb, data, attributes }) => ({
+        words: `${verb} ${data}`,
+        pairs: attributes.size > 0 ? [...attributes] : undefined,
+      })),
+      comment,
+    });
+  const rest = labelOf(parts.toSpliced(at, 1), step.reading.comment);
+  const taken = { ...step, text: labelOf(parts.slice(at, at + 1), "") };
+  const shortened = changeStep(text, diagram, step, { text: rest });
+  const split = addStepBeside(shortened, diagram, step, taken, at === 0 ? "before" : "after");
+  const index = diagram.steps.indexOf(step) + Number(at > 0);
+  return {
+    result: placeIn(split, { ...place, part: 0 }, index),
+    notes: [],
+    ignored: [],
+    offers: [],
+  };
+}
+
+/** Stores a step's parts and timing. */
+export function writeStep(place: StepPlace, line: StepLine, ends: Ends = {}): AppliedLine {
+  const board = readBoard(place.text);
+  const to = findBox(board, ends.to ?? place.at.to);
+  if (to === undefined)
+    return { notes: [{ rule: "no-box", params: { name: place.at.to } }], ignored: [], offers: [] };
+  const read = {
+    ...line,
+    from: findBox(board, ends.from),
+    to,
+    label: printLine(line),
+    comment: ends.note,
+    ignored: [],
+    doubts: [],
+    offers: () => [],
+  };
+  return applyReadLine(read, place, place);
+}
+
+function partAt({ parts }: StepLine, { part = 0 }: StepPlace): LinePart {
+  return parts[part] ?? partOfVerb("call", "");
+}

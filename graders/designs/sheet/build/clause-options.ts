@@ -1,0 +1,106 @@
+import { attributeOf } from "../../task/further-attributes.ts";
+import { slotNames } from "../line/own-names.ts";
+import type { LinePart, LinePlace } from "../line/step-line.ts";
+import { fitsSlot } from "../phrases/fits-slot.ts";
+import { type Phrase, PHRASES, SLOT } from "../phrases/phrase-table.ts";
+import { TIMING } from "../phrases/timing-phrases.ts";
+import type { Pairs } from "../reader/brackets.ts";
+import { type Clause, CLAUSES } from "./clause-table.ts";
+import { verbOfPart } from "./verbs.ts";
+
+/** One way to fill in a clause. */
+export interface ClauseOption {
+  /** Its words. A slot is `…`. */
+  readonly text: string;
+  /** What then happens. */
+  readonly meaning: string | undefined;
+  readonly slot: { readonly kind: string; readonly values: readonly string[] } | undefined;
+  /** The attributes that state it, with this value in its slot. Undefined if the slot cannot take the value. */
+  readonly pairsWith: (value: string) => Pairs | undefined;
+}
+
+const AMOUNTS: Readonly<Record<string, readonly string[]>> = {
+  duration: ["100ms", "1s", "10s", "1m", "10m", "1h", "1d"],
+  number: ["2", "3", "5", "10"],
+  percent: ["10%", "20%", "50%"],
+};
+
+/** The meanings that the attributes' own choices do not have, by attribute and value. */
+const MEANINGS: Readonly<Record<string, string>> = {
+  "miss=yes": "Runs only if the cache before it does not have the data",
+  "async=yes": "The caller goes on at once",
+  "replied=yes": "The server responds first, and then runs this step",
+  "parallel=yes": "Starts at the same time as the previous step",
+  "route=by:{column}": "The same value always goes to the same machine or partition",
+  "key=by:{column}": "A second attempt with the same value in that column changes nothing",
+};
+
+/** The clauses that a part can have, in the order of the menus. */
+export function clausesFor(part: LinePart): Clause[] {
+  const verb = verbOfPart(part);
+  const offered = CLAUSES.filter(
+    (clause) => clause.slotOf?.includes(verb) === true || operationsOf(clause).includes(part.verb),
+  );
+  return offered.filter(
+    (clause) => offered.find(({ attribute }) => attribute === clause.attribute) === clause,
+  );
+}
+
+/** The clauses with these words in their name, or else in an option. Their order stays that of the menus. */
+export function filterClauses(part: LinePart, typed: string): Clause[] {
+  const begun = ` ${typed.trim().toLowerCase()}`;
+  return clausesFor(part).filter((clause) =>
+    [clause.name, ...phrasesOf(clause, part).map(({ text }) => text.replace(SLOT, ""))].some((it) =>
+      ` ${it.toLowerCase()}`.includes(begun),
+    ),
+  );
+}
+
+export function optionsOf(clause: Clause, part: LinePart, place: LinePlace): ClauseOption[] {
+  const { attribute } = clause;
+  const { choices = {} } = attributeOf(place.subject.task, attribute) ?? {};
+  const phrases = phrasesOf(clause, part);
+  if (phrases.length === 0)
+    return Object.entries(choices).map(([value, text]) => ({
+      text,
+      meaning: undefined,
+      slot: undefined,
+      pairsWith: () => [[attribute, value]],
+    }));
+  const columns = slotNames(part, place, ["key", "param"].includes(attribute)).map(
+    ({ label }) => label,
+  );
+  return phrases.map((phrase) => {
+    const [, kind] = SLOT.exec(phrase.text) ?? [];
+    const value = phrase.pairs[0]?.[1] ?? "";
+    return {
+      text: phrase.text.replace(/^and /, "").replace(SLOT, "…"),
+      meaning: MEANINGS[`${attribute}=${value}`] ?? choices[value],
+      slot: kind === undefined ? undefined : { kind, values: AMOUNTS[kind] ?? columns },
+      pairsWith: (filler) =>
+        fitsSlot(phrase, filler)
+          ? phrase.pairs.map(([name, template]) => [name, template.replace(SLOT, filler)])
+          : undefined,
+    };
+  });
+}
+
+/** A clause's phrases that fit a part. If none names the part's operation, all do. */
+export function phrasesOf(clause: Clause, { verb }: LinePart): Phrase[] {
+  let all = allPhrasesOf(clause);
+  // The two clauses for `onConflict` have different words for the same values.
+  if (clause.attribute === "onConflict")
+    all = all.filter(
+      ({ text }) => text.includes("duplicate") === clause.name.includes("duplicate"),
+    );
+  const fitting = all.filter(({ verbs }) => verbs.includes(verb));
+  return fitting.length > 0 ? fitting : all;
+}
+
+function allPhrasesOf({ attribute, isTiming }: Clause): Phrase[] {
+  return (isTiming ? TIMING : PHRASES).filter(({ pairs }) => pairs[0]?.[0] === attribute);
+}
+
+function operationsOf(clause: Clause): readonly string[] {
+  return clause.operations ?? allPhrasesOf(clause).flatMap(({ verbs }) => verbs);
+}

@@ -1,0 +1,35 @@
+/* What the editor can build, and its actions. They see the user's design, and never a solution. */
+
+export { addPickedStep, type PickedStep } from "./add-step.ts";
+export {
+  diagramsWriting,
+  pointArrow,
+  putCache,
+  relayChanges,
+  tablesReadAlong,
+} from "./arrow-actions.ts";
+export {
+  joinPrevious,
+  moveToCaller,
+  setClause,
+  setOperation,
+  setStepNote,
+  setValues,
+  splitPart,
+} from "./change-step.ts";
+export { type ClauseOption, clausesFor, filterClauses, optionsOf } from "./clause-options.ts";
+export { type Clause, CLAUSES } from "./clause-table.ts";
+export { columnChoices, readColumnValue } from "./column-choices.ts";
+export { type Sentence, type SentencePart, sentenceOf } from "./sentence.ts";
+export {
+  boxTargets,
+  currentBroker,
+  currentServer,
+  otherVerbs,
+  providerNames,
+  serversFor,
+  type StepTarget,
+  tableTargets,
+} from "./step-targets.ts";
+export { addEntries, addKey, type KeyKind, removeEntry, tableEntries } from "./table-actions.ts";
+export { VERB_MEANINGS } from "./verbs.ts";

@@ -1,0 +1,106 @@
+import type { Box } from "../../design/design.ts";
+import { defaultProviderIn, providersIn } from "../../task/providers.ts";
+import { plainArrowsOf, rowsIn } from "../edit/board-contents.ts";
+import { isBroker, isClient, isLogic, isServer, isStore } from "../edit/box-roles.ts";
+import { findBox, readBoard } from "../edit/read-board.ts";
+import type { LinePlace } from "../line/step-line.ts";
+import type { StepPlace } from "../line/write-label.ts";
+import { operationsAt } from "../reader/arrow.ts";
+import { isAccess } from "../reader/verb-table.ts";
+import { callsBefore, type TracedCall } from "../trace/calls.ts";
+import { verbsFor } from "./verbs.ts";
+
+/** Something that a step can use, and what the step can do with it. */
+export interface StepTarget {
+  readonly box: Box;
+  /** A table, a kind of heavy work or a provider. Empty for the box itself. */
+  readonly data: string;
+  readonly verbs: readonly string[];
+}
+
+const DURABLE_VERBS = ["read", "insert", "update", "upsert", "delete"];
+const MEMORY_VERBS = ["read", "write", "increment", "delete"];
+
+/** The server that is at work where a new step goes. Undefined before the request has reached one. */
+export function currentServer(place: LinePlace): Box | undefined {
+  return callsAt(place)
+    .flatMap(({ from, to }) => [from, to])
+    .findLast(isLogic);
+}
+
+/** The queue or bus that last got a message before a new step. */
+export function currentBroker(place: LinePlace): Box | undefined {
+  return callsAt(place).findLast(({ to, verb }) => isBroker(to) || verb === "send")?.to;
+}
+
+/** The servers that could make a request's first step: those with an arrow to its target, or else all. */
+export function serversFor({ text }: LinePlace, target: Box): Box[] {
+  const board = readBoard(text);
+  const servers = board.boxes.filter(isLogic);
+  const arrows = plainArrowsOf(board).filter(({ to }) => to === target.name);
+  const connected = servers.filter(({ name }) => arrows.some(({ from }) => from === name));
+  return connected.length > 0 ? connected : servers;
+}
+
+/** The user's tables, with what a caller can do to each. Without a caller, that is what a server can do. */
+export function tableTargets({ text, dialect }: LinePlace, caller: Box | undefined): StepTarget[] {
+  const board = readBoard(text);
+  if (caller !== undefined && (isStore(caller) || isBroker(caller))) return [];
+  const holders = board.boxes.filter((box) => isStore(box) || box.kind === "cdn" || box === caller);
+  return holders.flatMap((box) => {
+    const isInMemory = !isStore(box) || box.kind === "cache";
+    const verbs = isInMemory ? MEMORY_VERBS : DURABLE_VERBS;
+    return rowsIn(board, box.name, dialect).map((data) => ({ box, data, verbs }));
+  });
+}
+
+/** The user's boxes, with what a caller can do with each besides using its tables. */
+export function boxTargets(place: LinePlace, caller: Box | undefined): StepTarget[] {
+  const { task } = place.subject;
+  const targets: StepTarget[] = [];
+  for (const box of readBoard(place.text).boxes) {
+    const verbs = verbsWith(box, caller, place);
+    const hasChoice = box.kind === "external" && defaultProviderIn(task) === undefined;
+    for (const data of hasChoice ? providerNames(place) : [""])
+      if (verbs.length > 0) targets.push({ box, data, verbs });
+  }
+  if (caller !== undefined && isLogic(caller))
+    for (const data of Object.keys(task.work)) targets.push({ box: caller, data, verbs: ["work"] });
+  return targets;
+}
+
+/** What can follow `call` at an external box. Empty if the problem has no provider. */
+export function providerNames({ subject }: LinePlace): string[] {
+  const names = [...providersIn(subject.task).keys()];
+  return names.length === 0 ? [] : [...names, "other"];
+}
+
+/** The verbs that an existing step can change to, between the same boxes and with the same data. */
+export function otherVerbs({ text, at }: StepPlace, verb: string): string[] {
+  const [from, to] = [at.from, at.to].map((name) => findBox(readBoard(text), name));
+  if (from === undefined || to === undefined || at.isReply || verb === "work") return [];
+  const operations = operationsAt({ from, to }).filter(
+    (it) => it !== "work" && isAccess(it) === isAccess(verb),
+  );
+  return verbsFor(operations.includes("hold") ? ["call", ...operations] : operations);
+}
+
+function verbsWith(box: Box, caller: Box | undefined, place: LinePlace): string[] {
+  if (caller !== undefined && (isStore(caller) || isBroker(caller))) {
+    if (box === caller || isClient(box) || box.kind === "external") return [];
+    const isDelivery = isServer(box) && (isBroker(caller) || caller.kind === "cache");
+    return [isDelivery ? "deliver" : "relay"];
+  }
+  const delivery = isLogic(box) && currentBroker(place) !== undefined ? ["deliver"] : [];
+  if (isBroker(box) || box.kind === "cache") return ["send"];
+  if (isStore(box)) return [];
+  if (box.kind === "external") return ["call"];
+  const isFromClient = caller === undefined || !isLogic(caller);
+  if (isClient(box)) return isFromClient ? ["push"] : ["push", "reply"];
+  return [...delivery, "call", ...(isFromClient ? ["connect"] : [])];
+}
+
+function callsAt({ text, diagram, at }: LinePlace): TracedCall[] {
+  const count = typeof at === "number" ? at : diagram.steps.indexOf(at);
+  return callsBefore({ board: readBoard(text), diagram, count });
+}

@@ -1,0 +1,71 @@
+import { fenceBody } from "../edit/edit-lines.ts";
+import { findTable, withoutStaleAnswers, writeTable } from "../edit/edit-tables.ts";
+import { withEntry } from "../line/own-names.ts";
+
+/* The editor's changes to a table's columns and keys. The rest of the table's text stays as it is. */
+
+export type KeyKind = "primary" | "unique" | "index";
+
+const KEY_WORDS: Readonly<Record<KeyKind, string>> = {
+  primary: "primary key",
+  unique: "unique",
+  index: "index",
+};
+/** A table on one line: `- links(key pk, url)`. */
+const ONE_LINE = /^(?<head>[^(\n]*\()(?<list>.*)(?<tail>\)[^)\n]*)$/;
+const TOP_LEVEL_COMMA = /, *(?![^(]*\))/;
+
+/** A table's columns and keys, as written. Undefined for a table that spans several lines. */
+export function tableEntries(text: string, data: string): string[] | undefined {
+  const table = findTable(text, data);
+  if (table === undefined) return [];
+  const list = ONE_LINE.exec(fenceBody(text, table.ownPlace).trimEnd())?.groups?.["list"];
+  return list?.split(TOP_LEVEL_COMMA).filter(Boolean);
+}
+
+/** Adds columns, such as `status` or `id pk, title`. Creates the table's definition if it has none. */
+export function addEntries(text: string, data: string, entries: string): string {
+  const table = findTable(text, data);
+  const old = table && fenceBody(text, table.ownPlace).trimEnd();
+  const sizeIn = (sheet: string): number => {
+    const { columns = [], keys = [] } = findTable(sheet, data) ?? {};
+    return columns.length + keys.length;
+  };
+  for (const written of old ? withEntry(old, entries) : [`${data}(${entries})`]) {
+    const changed = writeTable(text, table?.ownPlace, written)?.text ?? text;
+    if (sizeIn(changed) > sizeIn(text)) return withoutStaleAnswers(text, changed);
+  }
+  return text;
+}
+
+/** Adds a key over some columns. A new primary key replaces the old one. */
+export function addKey(
+  text: string,
+  data: string,
+  kind: KeyKind,
+  columns: readonly string[],
+): string {
+  const start =
+    kind === "primary"
+      ? rewriteEntries(text, data, (entries) =>
+          entries
+            .filter((it) => !/^(?:pk|primary key) ?\(/i.test(it))
+            .map((it) => it.replace(/ (?:pk|primary key)\b/i, "")),
+        )
+      : text;
+  return addEntries(start, data, `${KEY_WORDS[kind]} (${columns.join(", ")})`);
+}
+
+/** Removes a column or a key, by its position in `tableEntries`. */
+export function removeEntry(text: string, data: string, index: number): string {
+  return rewriteEntries(text, data, (entries) => entries.toSpliced(index, 1));
+}
+
+function rewriteEntries(text: string, data: string, change: (old: string[]) => string[]): string {
+  const [table, entries] = [findTable(text, data), tableEntries(text, data)];
+  if (table === undefined || entries === undefined) return text;
+  const { head, tail } = ONE_LINE.exec(fenceBody(text, table.ownPlace).trimEnd())?.groups ?? {};
+  const list = change(entries).join(", ");
+  const changed = writeTable(text, table.ownPlace, list === "" ? "" : `${head}${list}${tail}`);
+  return withoutStaleAnswers(text, changed?.text ?? text);
+}
