@@ -73,33 +73,9 @@ test("a missing step is added in Review, which goes on to the challenges", () =>
 
 const COMPARED = "The server compares the expiration time with the clock on every redirect.";
 
-function reviewExpiry(tables: string): () => string {
-  const text = review(firstDesign("API-)DB: write clicks").replace(/^urls\(short.*/m, tables));
-  click("Result", /expired link/);
-  if (tables === "") return text;
-  choose(COMPARED);
-  choose("Nothing does");
-  return text;
-}
-
-test.each([
-  ["check the expiry time", ""],
-  ["if the link is expired return 404", ""],
-  ["API checks expires_at of urls", "urls(short pk, long)"],
-])("%j leads to the column that the check needs", (words, tables) => {
-  const text = reviewExpiry(tables);
-  click("+ Add a step");
-  typeStep("check the weather");
-  expect(textOf(".step-editor")).not.toContain("expiresAt");
-  typeStep(words);
-  press("Enter");
-  expect(text()).toMatch(/^urls\(.*expiresAt\)/m);
-  if (tables === "") choose(COMPARED);
-  expect(openChallenge()[1]).toBe("For you to explain");
-});
-
 test("where no step is enough, the main button runs the tables", () => {
-  reviewExpiry("");
+  review(firstDesign("API-)DB: write clicks").replace(/^urls\(short.*/m, ""));
+  click("Result", /expired link/);
   fill(/^Data model/, "urls(short pk, long, expires_at)");
   click(document.querySelector<HTMLElement>(".challenge-card .primary")!);
   choose(COMPARED);

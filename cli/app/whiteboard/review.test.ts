@@ -47,22 +47,23 @@ test("the technique that is named is the user's own, with its own trade-off", ()
 
 test("confirming the assumption fails the challenge, and words do not undo that", () => {
   const text = renderReview("uber", SILENT);
-  click("That’s my design", "Change this step", "No phrase fits");
+  click("That’s my design", "Change this step", "Explain in words instead");
   fill(/^How does your design/, "It is <!-- rare.\n## Boxes");
   click("Save");
   expect(text()).toContain("explain twoRiders: It is <! -- rare. ## Boxes\n");
   click("Change this step");
   fill(/^Step$/, "dispatchers sort it out");
-  click("No phrase fits", "Save");
-  expect(text()).toContain("## Boxes dispatchers sort it out\n");
+  click(/^Keep as a note/, "Run it");
+  expect(text()).toContain("write assignments [guard=none] dispatchers sort it out\n");
   expect(openChallenge()).toEqual([RACE, "Failed"]);
 });
 
-test("the line that help shows passes the challenge, and Defend comes back to it", () => {
+test("the step that help shows passes the challenge, and Defend comes back to it", () => {
   renderReview("uber", SILENT);
   click("I don’t know", "Describe this step");
   expect(textOf(".challenge-help .technique")).toBe("conditional write");
-  typeStep(textOf(".challenge-help pre"));
+  expect(textOf(".challenge-help")).toContain("only if");
+  typeStep("write assignments only if status is unchanged");
   expect(openChallenge()).toEqual([RACE, "Passed with help"]);
   click(/^Next $/);
   const question = textOf(".follow-ups b");
@@ -82,17 +83,6 @@ test("undo takes back a fix, but not the record of help", () => {
   click("Undo", "Undo");
   expect(text().match(/^help \w+$/gm)).toEqual(["help twoRiders"]);
   expect(text()).toContain("write assignments\n");
-});
-
-test("the editor stays at its step when the lines above shift", () => {
-  const text = renderReview("uber", SILENT);
-  click("Describe this step");
-  fill(/^Step$/, "write assignments with a lock");
-  click(/^Add a box/);
-  fireEvent.change(document.activeElement!, { target: { value: "Spare cache" } });
-  press("Enter");
-  expect(text()).not.toBe(SILENT);
-  expect(screen.getByLabelText<HTMLInputElement>("Step").value).toContain("with a lock");
 });
 
 test("Next opens a challenge that has passed with help while another was open", () => {
@@ -233,7 +223,7 @@ test("Review does not lead back to a disputed challenge", () => {
 
 test("a step is added after the step that is being edited", () => {
   const text = renderReview("uber", SILENT);
-  click("Describe this step", "Add a step after");
+  click("Describe this step", "Add a step after this one");
   typeStep("read payments");
   expect(text()).toMatch(/write assignments\n.*read payments\n/);
 });

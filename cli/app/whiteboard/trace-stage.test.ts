@@ -29,30 +29,8 @@ function openTrace(draw = drawn, slug = "url-shortener"): () => string {
 
 function say(line: string): void {
   fill(/^(?:Step|New step)$/, line);
-  press("Enter");
+  click("Done");
 }
-
-test("a step is typed, and completed from the phrases and a new column, in one undo step", () => {
-  const saved = openTrace();
-  click("Type a step");
-  say("write urls");
-  const before = saved();
-  click(/^Step 1 API → DB/);
-  expect(document.querySelector("[role=option]")).toBeNull();
-  fill("Step", "conditional write");
-  expect(document.querySelector("[role=option][aria-selected=true]")).toBeNull();
-  press("Enter");
-  expect(saved()).toBe(before);
-  click(/^only if <column> is unchanged/, /New column/);
-  say(screen.getByLabelText<HTMLTextAreaElement>("Step").value.replace("<name>", "owner"));
-  expect(saved()).toContain("API->>DB: write urls [guard=state, column=owner]");
-  expect(saved()).toContain("urls(id pk, owner)");
-  click("Undo");
-  expect(saved()).toBe(before);
-  click(/^Step 1 API → DB/, "Add a step before");
-  say("read urls");
-  expect(saved()).toContain("API->>DB: read urls\n  API->>DB: write urls");
-});
 
 test("a click asks between two ways, and its steps can be changed and deleted", () => {
   const saved = openTrace();
@@ -62,10 +40,10 @@ test("a click asks between two ways, and its steps can be changed and deleted", 
   );
   press("b");
   expect(saved()).toContain("Kafka-)Worker: deliver\n  Worker->>DB: write urls");
-  click(/^Inferred step +API → Kafka/);
+  click(/^Inferred step 1 API → Kafka/);
   say("send after the reply");
   expect(saved()).toContain("API-->>Client: reply\n  API->>Kafka: send");
-  click(/^Step 1 Worker → DB/, "Delete this step");
+  click(/^Step 3 Worker → DB/, "Delete this step", "Done");
   expect(screen.getByLabelText("Steps").children).toHaveLength(0);
   expect(button("write urls in DB")).toBeDefined();
 });
@@ -83,7 +61,7 @@ test("a step takes another caller, and a store can relay", () => {
   const saved = openTrace();
   click("write urls in DB");
   press("b");
-  click(/^Step 1 Worker → DB/);
+  click(/^Step 3 Worker → DB/);
   say("API -> DB: write urls");
   expect(saved()).not.toContain("Worker: deliver");
   click(/^Add a request/, "A step that starts at a store", box("Kafka"));
@@ -170,7 +148,7 @@ test("a caller that kata took is dashed", () => {
   click("write urls in DB", "Draw", "Trace");
   expect(screen.getByTitle("kata inferred this caller").textContent).toBe("API");
   click(/^Step 1 API → DB/);
-  click("Change boxes", "Save step");
+  click(/^Box that makes the step/, / API$/, "Done");
   expect(screen.queryByTitle("kata inferred this caller")).toBeNull();
 });
 
@@ -196,7 +174,7 @@ test("heavy work has a button of its own, and a second click on a row adds no se
   expect(saved()).toContain("Kafka-)Worker: deliver\n  Worker->>Worker: work transcode");
   click("write urls in DB", "write urls in DB");
   expect(saved().match(/DB: write urls/g)).toHaveLength(1);
-  expect(screen.getByRole("dialog").textContent).toContain("Worker → DB");
+  expect(screen.getByLabelText<HTMLInputElement>("Step").value).toBe("write urls");
 });
 
 test("a request shows its time limit, and its rate once that gives no estimate away", () => {

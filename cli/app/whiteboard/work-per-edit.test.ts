@@ -47,11 +47,11 @@ test("an edit in Draw or Trace reads the sheet once, and calculates nothing", ()
 test.for([
   ["a design", ""],
   ["a round's sheet, which asks for fewer estimates,", "\nestimates: 3"],
-])("an edit of %s in Review reads the sheet once and calculates once", ([, field]) => {
+])("an edit of %s in Review reads the sheet once, and calculates once it is run", ([, field]) => {
   renderBoard("twitter", "answers", (sheet) => sheet.replace(/^version: .*/m, `$&${field}`));
   fireEvent.keyDown(box("Fan-out"), { key: "ArrowRight" });
   click(box("Fan-out"));
-  click("Details");
-  const work = workOf(() => fill("Machines", "430"));
-  expect(work).toEqual({ reads: 1, calculations: 1 });
+  click(/^Add machines/);
+  expect(workOf(() => fill("Machines", "430"))).toEqual({ reads: 1, calculations: 0 });
+  expect(workOf(() => click("Run it"))).toEqual({ reads: 0, calculations: 1 });
 });

@@ -15,7 +15,8 @@ test(
     const cwd = await openAsTold(page, text.code());
     const board = new WhiteboardPage(page, cwd);
     const press = (words: string) => board.button(text.value(words)).first().click();
-    const enter = (words: string) => page.keyboard.type(`${text.value(words)}\n`);
+    const pick = (words: string) => board.option(text.value(words)).click();
+    const run = () => board.button("Run it").click();
     const follow = (words: string) => page.getByRole("link", { name: text.value(words) }).click();
     const expectState = async (state: string) => {
       await expectText(board.openChallenge()).toContain(state);
@@ -60,12 +61,15 @@ test(
 
     await press("Open {}");
     await press("Press {}");
-    await enter("type {}");
+    await pick("Pick {}");
+    await press("press {}");
     await expectText(board.tray()).toContain("ID collision");
     await text.picture(page);
 
     await press("Press {}");
-    await enter("add {}");
+    await press("Press {}");
+    await pick("pick {}");
+    await run();
     await expectState("Not checked");
     await expectText(board.tray()).toContain("your answer in “Links and visitors keep piling up”");
     await press("Press {}");
@@ -81,18 +85,21 @@ test(
     await follow("{} returns");
     await expectText(board.openChallenge()).toContain(title);
     await press("Press {}");
-    await enter("add {}");
+    await press("then {}");
+    await press("Pick {}");
+    await run();
     await expectState("Passed with help");
 
     await press("Press {}");
     await expectState("Failed");
-    await board.name(text.value("Click {}")).click();
-    const [key = "", cache = "", data = ""] = text.values(
-      "press {} to add {}, a cache, with the data {}",
-    );
-    await quickAdd(key, cache, data);
-    await press("Press {}");
-    await enter("enter {}");
+    const [from = "", to = ""] = text.values("the arrow from {} to {}");
+    await board.clickArrow(from, to);
+    await pick("press {}");
+    await board.button(`New ${text.value("a new {}")}`).click();
+    await press("after {}");
+    await expect.poll(() => board.coveredBoxes()).toEqual([]);
+    await text.picture(page);
+    await run();
     await expectState("Passed");
     await expectText(page.locator(".technique")).toContain("cache");
 

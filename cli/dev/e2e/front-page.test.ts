@@ -57,8 +57,8 @@ test("the board does what the README's pictures say", IN_BROWSER, async ({ newPa
   await expectText(ending).toContain(failed.split('"')[1]);
 
   await board.button(/^Change this step/).click();
-  await page.keyboard.press("ControlOrMeta+a");
-  await page.keyboard.type(`${readme.value("Change that step to {}")}\n`);
+  await board.field("Step").fill(readme.value("Change that step to {}"));
+  await board.button("Run it").click();
   await expectText(board.openChallenge()).toContain("Passed");
   const passed = await readme.picture(page);
   await expectText(board.tray()).toContain(passed.split('"')[1]);

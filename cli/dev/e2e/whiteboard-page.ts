@@ -109,6 +109,20 @@ export class WhiteboardPage {
     return this.#page.getByRole("region", { name: "Evidence" });
   }
 
+  /** An option or an action of the editor, whose name goes on with what it does. */
+  option(text: string): Locator {
+    return this.#page
+      .getByRole("region", { name: "Editor" })
+      .getByRole("button")
+      .filter({ has: this.#page.getByText(text, { exact: true }) });
+  }
+
+  /** The middle of an arrow's bounds may be off its line, so the click goes straight to it. */
+  async clickArrow(from: string, to: string): Promise<void> {
+    const line = this.#page.getByLabel(`${from} calls ${to}`).locator(".arrow-target");
+    await line.dispatchEvent("click");
+  }
+
   /** The names of the boxes that the column, the tray or the top bar overlaps, or the canvas cuts off. */
   coveredBoxes(): Promise<string[]> {
     return this.#page.evaluate(COVERED_BOXES);

@@ -45,9 +45,13 @@ describe("steps on the whiteboard", IN_BROWSER, () => {
     await board.trace(`read links in ${TAG}`);
     await board.trace(`write clicks in ${TAG}`);
     await board.steps().last().click();
-    await page.keyboard.type("without waiting, every");
+    await page.getByRole("group", { name: "Add a clause" }).getByText("More").click();
+    await board.button("Do not wait for it").click();
+    await board.option("without waiting").click();
+    await page.keyboard.type("timer\n");
     expect(await seriousFaults(page)).toEqual([]);
-    await page.keyboard.type(" 10s\n");
+    await board.button("10s").click();
+    await board.button("Done").click();
     await board.button(/^Add a request/).click();
     await board.button(/^Delete a link/).click();
     await board.button(`delete links in ${TAG}`).press("Enter");
@@ -105,7 +109,11 @@ describe("steps on the whiteboard", IN_BROWSER, () => {
     // The list and the evidence stay in view, but only the open challenge has to be read.
     await checkScreen(".challenge-card");
     await press(board.button("Describe this step"));
-    await keyboard.type("with a short random ID, only if absent\n");
+    await press(board.option("with a short random ID"));
+    await checkScreen(".editor-tray");
+    await keyboard.type("two w\n");
+    await press(board.option("only if absent"));
+    await keyboard.press("Control+Enter");
     await expectText(board.tray()).toContain("The result depends on your answer");
     await press(board.button("Next"));
     await press(board.button("key"));

@@ -94,8 +94,10 @@ describe("the whiteboard on a touch screen", IN_BROWSER, () => {
     await board.stage("Trace").tap();
     await board.box("Gateway").tap();
     await board.steps().tap();
-    await page.getByRole("combobox", { name: "Step" }).fill("hold");
-    await board.button("Save step").tap();
+    await board.button("Verb: call").tap();
+    expect(await unreachableControls(page)).toEqual([]);
+    await board.option("connect").tap();
+    await board.button("Done").tap();
     await expectText(board.steps()).toBe("Step 1 Client → Gateway hold");
     expect(await unreachableControls(page)).toEqual([]);
     const { x, y } = await middleOf(board.box("Gateway"));

@@ -42,7 +42,10 @@ export function useDrawKeys(
     if (isDelete) return boxActions(sheet, box.name).delete.perform;
     if (key === "f2") return () => open({ type: "name" });
     const isSecondEnter = key === "enter" && target.dataset["box"] === box.name;
-    return isSecondEnter ? () => open({ type: "details" }) : undefined;
+    if (!isSecondEnter) return undefined;
+    const pane = document.querySelector<HTMLElement>(".editor-pane h2");
+    return () =>
+      pane && ui.editor?.focus.kind === "box" ? pane.focus() : open({ type: "details" });
   };
 
   useWindowEvent("keydown", (event) => {

@@ -5,6 +5,7 @@ import { keepingPlaces } from "../layout/keep-places.ts";
 import type { EditorFocus } from "../state/editor-focus.ts";
 import { useDispatch } from "../state/use-ui.ts";
 import { useWhiteboard, type Whiteboard } from "../state/whiteboard.ts";
+import { callerKey } from "../steps/listed-steps.ts";
 import type { StepMark } from "../steps/step-list.tsx";
 import { dialectOf } from "../text/dialect.ts";
 import { ArrowPane } from "./arrow-pane.tsx";
@@ -36,8 +37,10 @@ export function EditorTray({ before, diagram, focus, marks }: Props): ReactEleme
     show: (next, id = diagram.id) => dispatch.openEditor(next, id),
     edit,
     store({ result }) {
-      if (result !== undefined) edit(() => result.text);
-      return result?.diagram.steps.indexOf(result.at);
+      if (result === undefined) return undefined;
+      edit(() => result.text);
+      dispatch.chooseCaller(callerKey(result.diagram, result.at, result.at.text));
+      return result.diagram.steps.indexOf(result.at);
     },
     beforeClose,
     close() {

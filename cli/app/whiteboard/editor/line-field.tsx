@@ -8,14 +8,13 @@ import {
   lineOf,
   type LinePlace,
   printLine,
+  refusalText,
   setStepNote,
 } from "../../../../graders/designs/index.ts";
 import { Chip } from "./choices.tsx";
 import { useEditor } from "./use-editor.ts";
 
 const MAX_LINE_LENGTH = 600;
-/** The doubts whose answers are the design's own boxes, tables and steps. For any other, an answer would be a guess. */
-const ANSWERABLE = new Set([undefined, "data", "transaction"]);
 
 interface Props {
   readonly place: LinePlace;
@@ -32,7 +31,7 @@ interface Props {
 export function LineField(props: Props): ReactElement {
   const { place, notice, caller, takesFocus, onApply, onClause } = props;
   const id = useId();
-  const { beforeClose } = useEditor();
+  const { beforeClose, close } = useEditor();
   const field = useRef<HTMLInputElement>(null);
   const { at, part = 0 } = place;
   const old = lineOf(place);
@@ -64,9 +63,10 @@ export function LineField(props: Props): ReactElement {
   const isUnread = applied !== undefined && (!applied.result || applied.ignored.length > 0);
   const own = old.parts[part];
   const clauses = isUnread && own && onClause ? filterClauses(own, added) : [];
-  const offers = ANSWERABLE.has(applied?.notes[0]?.params.about) ? (applied?.offers ?? []) : [];
-  const canBeNote =
-    applied?.notes[0]?.rule === "doubt" && typeof at !== "number" && own?.verb !== "";
+  // Which box is meant has the design's own boxes as answers. An answer to any other doubt would be a guess.
+  const isDoubt = applied?.notes[0]?.rule === "doubt";
+  const offers = isDoubt ? [] : (applied?.offers ?? []);
+  const canBeNote = isDoubt && typeof at !== "number" && own?.verb !== "";
   return (
     <div className="editor-line">
       <div id={id} role="status">
@@ -85,9 +85,9 @@ export function LineField(props: Props): ReactElement {
               {clause.name}
             </Chip>
           ))}
-          {offers.map(({ label, detail, line }) => (
+          {offers.map(({ label, line }) => (
             <Chip key={line} onClick={() => submit(applyLine(line, place)) || setDraft(line)}>
-              {applied?.notes[0]?.params.about === "transaction" ? detail : label}
+              {label}
             </Chip>
           ))}
           {canBeNote && (
@@ -112,9 +112,12 @@ export function LineField(props: Props): ReactElement {
           autoCapitalize="off"
           value={typed}
           onChange={({ target }) => setDraft(target.value)}
-          onKeyDown={({ key, ctrlKey, metaKey }) =>
-            key === "Enter" && !ctrlKey && !metaKey && submit()
-          }
+          onKeyDown={({ key, ctrlKey, metaKey }) => {
+            // With nothing left to store, Enter runs the changes.
+            if (key !== "Enter" || ctrlKey || metaKey) return;
+            if (isChanged) submit();
+            else close();
+          }}
         />
       </label>
     </div>
@@ -124,15 +127,7 @@ export function LineField(props: Props): ReactElement {
 /** How kata reads a line, which words are only a note, and what else the line changes. */
 function Reading({ applied }: { readonly applied: AppliedLine }): ReactElement {
   const { result, ignored, notes } = applied;
-  const { about, name } = notes[0]?.params ?? {};
-  if (result === undefined)
-    return (
-      <p className="problem">
-        {ANSWERABLE.has(about) || name === ""
-          ? lineNotesText(notes)
-          : `kata cannot read “${name}”, and does not guess. Build the step above.`}
-      </p>
-    );
+  if (result === undefined) return <p className="problem">{refusalText(notes)}</p>;
   return (
     <p>
       Enter stores{" "}

@@ -7,11 +7,13 @@ import {
   type Step,
 } from "../../../../graders/designs/index.ts";
 import { IconButton } from "../../controls/icon.tsx";
+import { useWithholdingSession } from "../interview/use-round.ts";
 import { isSameLink } from "../layout/link.ts";
+import { Prose } from "../sheet/prose.tsx";
 import type { EditorFocus } from "../state/editor-focus.ts";
 import { useWhiteboard, type Whiteboard } from "../state/whiteboard.ts";
 import { endOf } from "../steps/listed-steps.ts";
-import { labelOf, orderedDiagrams } from "../steps/requests.ts";
+import { gistOf, labelOf, orderedDiagrams, taskOf } from "../steps/requests.ts";
 import { StepList, type StepMark } from "../steps/step-list.tsx";
 import { Chip } from "./choices.tsx";
 import { useEditor } from "./use-editor.ts";
@@ -29,6 +31,7 @@ const NEW_JOB = "new job";
 export function RequestPane({ before, focus, marks }: Props): ReactElement {
   const whiteboard = useWhiteboard();
   const { diagram, show } = useEditor();
+  const task = taskOf(whiteboard, diagram, useWithholdingSession());
   const isNewJob = focus.kind === "new" && focus.startsJob === true;
   const selected = diagram.steps.filter((step, index) =>
     focus.kind === "arrow"
@@ -69,6 +72,7 @@ export function RequestPane({ before, focus, marks }: Props): ReactElement {
       ) : (
         <>
           {diagram.isJob && <JobLine job={diagram} />}
+          {task && diagram.steps.length === 0 && <Prose text={gistOf(task)} />}
           <StepList
             key={diagram.id}
             {...{ diagram, selected, inserted }}

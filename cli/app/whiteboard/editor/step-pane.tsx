@@ -14,7 +14,7 @@ import { Pane } from "./pane.tsx";
 import { type OpenSlot, slotFor } from "./open-slot.ts";
 import { SlotPicker } from "./slot-picker.tsx";
 import { Slot, StepSentence } from "./step-sentence.tsx";
-import { StepTools } from "./step-tools.tsx";
+import { StepTools, TransactionButton } from "./step-tools.tsx";
 import { useEditor } from "./use-editor.ts";
 
 /** These notes repeat what the sentence shows. */
@@ -64,7 +64,7 @@ export function StepPane({ step, focus }: { step: Step; focus: StepFocus }): Rea
         title={number === undefined ? "Step" : `Step ${number}`}
         takesFocus={focus.opens === undefined}
         subtitle={caller}
-        tools={<StepTools place={place} onApply={apply} />}
+        tools={<StepTools place={place} />}
         footer={
           <LineField
             place={{ ...place, part: focus.part }}
@@ -74,7 +74,9 @@ export function StepPane({ step, focus }: { step: Step; focus: StepFocus }): Rea
           />
         }
       >
-        <StepSentence step={step} sentence={sentence} open={slot} onOpen={setSlot} />
+        <StepSentence step={step} sentence={sentence} open={slot} onOpen={setSlot}>
+          <TransactionButton place={place} onApply={apply} />
+        </StepSentence>
         {slot && (
           <SlotPicker
             key={JSON.stringify(slot)}

@@ -16,9 +16,11 @@ interface Props {
   readonly sentence: Sentence;
   readonly open: OpenSlot | undefined;
   readonly onOpen: (slot: OpenSlot) => void;
+  /** Further buttons, after those of the last part. */
+  readonly children: ReactNode;
 }
 
-const WITH_WHERE = new Set(["read", "update", "increment", "delete"]);
+const WITH_WHERE = new Set(["read", "update", "increment", "write", "delete"]);
 
 /** A step in words. Each word that can change is a slot, and a click on it opens its picker. */
 export function StepSentence(props: Props): ReactElement {
@@ -98,8 +100,7 @@ function PartLines(props: Props & { part: SentencePart; at: number }): ReactElem
           ? slot({ kind: "status", part: at }, "Status", /\b[1-5]\d\d\b/.exec(step.text)?.[0])
           : slot({ kind: "target", part: at }, "Target", target)}{" "}
         {part.verb === "write" && values("set", set)}{" "}
-        {(WITH_WHERE.has(verb) || (verb === "write" && set.length > 0) || where.length > 0) &&
-          values("where", where)}
+        {(WITH_WHERE.has(verb) || where.length > 0) && values("where", where)}
       </p>
       <p>
         {clauses.map(({ clause, text }) => (
@@ -118,6 +119,7 @@ function PartLines(props: Props & { part: SentencePart; at: number }): ReactElem
         <button type="button" onClick={() => onOpen({ kind: "more", part: at })}>
           <Icon name="plus" /> More
         </button>
+        {at === sentence.parts.length - 1 && props.children}
       </div>
     </>
   );

@@ -1,4 +1,4 @@
-import type { ReactElement } from "react";
+import type { ReactElement, ReactNode } from "react";
 import {
   type AppliedLine,
   canSwap,
@@ -9,7 +9,7 @@ import {
   type StepPlace,
   swapSteps,
 } from "../../../../graders/designs/index.ts";
-import { IconButton } from "../../controls/icon.tsx";
+import { Icon, IconButton } from "../../controls/icon.tsx";
 import { useEditor } from "./use-editor.ts";
 
 interface Props {
@@ -19,8 +19,8 @@ interface Props {
 
 const TRANSACTIONAL = new Set(["write", "delete", "send", "call"]);
 
-/** The buttons that join a step to the previous one, add a step after it, move it and delete it. */
-export function StepTools({ place, onApply }: Props): ReactElement {
+/** The buttons that add a step after this one, move it and delete it. */
+export function StepTools({ place }: Pick<Props, "place">): ReactElement {
   const { edit, show } = useEditor();
   const { diagram, dialect, at: step } = place;
   const index = diagram.steps.indexOf(step);
@@ -36,31 +36,8 @@ export function StepTools({ place, onApply }: Props): ReactElement {
     edit((text) => removeTraced(text, diagram, step, dialect));
     show({ kind: "request" });
   };
-  const { parts } = lineOf(place);
-  const isJoined = parts.length > 1;
-  const canJoin =
-    diagram.steps[index - 1]?.from === step.from &&
-    TRANSACTIONAL.has(parts[0]?.verb ?? "") &&
-    parts[0]?.attributes.get("commit") !== "together";
   return (
     <>
-      {isJoined && (
-        <button
-          type="button"
-          onClick={() => onApply(splitPart({ ...place, part: parts.length - 1 }))}
-        >
-          Split the transaction
-        </button>
-      )}
-      {canJoin && !isJoined && (
-        <button
-          type="button"
-          title="Join the previous step in a transaction"
-          onClick={() => onApply(joinPrevious(place))}
-        >
-          Join in a transaction
-        </button>
-      )}
       <IconButton
         icon="plus"
         label="Add a step after this one"
@@ -70,5 +47,31 @@ export function StepTools({ place, onApply }: Props): ReactElement {
       <IconButton icon="down" label="Move later" onClick={mover(index + 1)} />
       <IconButton icon="trash" label="Delete this step" onClick={remove} />
     </>
+  );
+}
+
+/** Joins a step to the previous one in a transaction, whatever boxes they use, or splits a transaction. */
+export function TransactionButton({ place, onApply }: Props): ReactNode {
+  const { diagram, at: step } = place;
+  const { parts } = lineOf(place);
+  if (parts.length > 1)
+    return (
+      <button
+        type="button"
+        onClick={() => onApply(splitPart({ ...place, part: parts.length - 1 }))}
+      >
+        Split the transaction
+      </button>
+    );
+  const canJoin =
+    diagram.steps[diagram.steps.indexOf(step) - 1]?.from === step.from &&
+    TRANSACTIONAL.has(parts[0]?.verb ?? "") &&
+    parts[0]?.attributes.get("commit") !== "together";
+  return (
+    canJoin && (
+      <button type="button" onClick={() => onApply(joinPrevious(place))}>
+        <Icon name="up" /> One transaction with the previous step
+      </button>
+    )
   );
 }

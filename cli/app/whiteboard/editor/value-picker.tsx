@@ -67,7 +67,7 @@ export function ValuePicker({
               isChosen={old?.column === column && old.value === value}
               onClick={() => choose({ column, value })}
             >
-              {value === UNKNOWN_VALUE ? "? (a given value)" : valueText(value)}
+              {valueText(value)}
             </Chip>
           ))}
           {typedColumn === column ? (
@@ -85,6 +85,7 @@ export function ValuePicker({
           )}
         </div>
       ))}
+      <small className="soft">? is a value that the request has, such as an ID.</small>
       {old && (
         <Option
           icon="trash"

@@ -103,7 +103,7 @@ export function ChallengeCard({ entry, item, blockedLine, onItem, onNext }: Prop
           )}
           {challenge && (
             <Button variant="link" onClick={explainInstead}>
-              My fix cannot be built
+              Explain in words instead
             </Button>
           )}
         </footer>

@@ -1,9 +1,10 @@
-import { type ReactElement, useState } from "react";
+import { type ReactElement, useEffect, useState } from "react";
 import { createPortal } from "react-dom";
 import { Button } from "../../../ui/parts/button.tsx";
 import { EditorFrame } from "../editor/editor-frame.tsx";
 import type { Round } from "../interview/use-round.ts";
 import { useAgenda } from "../state/use-agenda.ts";
+import { useDispatch } from "../state/use-ui.ts";
 import { useEvidence } from "../watch/use-evidence.tsx";
 import { ChallengeCard } from "./challenge-card.tsx";
 import { findingToShow } from "./finding-to-show.ts";
@@ -24,6 +25,12 @@ export function PosedChallenge({ round }: { readonly round: Round }): ReactEleme
     line: item?.line,
   });
   const steps = useStepEditing({ item, guide: useGuide(entry?.id ?? "") });
+  // A change must have run before the next challenge shows its result.
+  const { closeEditor } = useDispatch();
+  useEffect(() => {
+    closeEditor();
+    return closeEditor;
+  }, [closeEditor]);
   const goOn = (): void => send({ kind: item ? "pass" : "ready" });
   const card =
     entry && (item ?? entry.challenge) ? (

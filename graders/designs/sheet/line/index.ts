@@ -1,10 +1,9 @@
-/* A step as one line of text: printing, completing and applying it. */
+/* A step as one line of text: printing and applying it. */
 
 export { takeClauses } from "../phrases/take-clauses.ts";
 export { type AppliedLine, applyLine } from "./apply-line.ts";
-export { completeLine } from "./complete-line.ts";
-export { lineOf, type LinePlace, PLACEHOLDER, printLine } from "./step-line.ts";
+export { lineOf, type LinePlace, printLine } from "./step-line.ts";
 export { addRegistry, cacheRow, queueSteps, accessesOf } from "./reroute.ts";
 export type { StepPlace } from "./write-label.ts";
-export { ignoredText, lineNotesText } from "./line-notes.ts";
+export { lineNotesText, refusalText } from "./line-notes.ts";
 export { stepMessage } from "../edit/step-message.ts";

@@ -45,6 +45,16 @@ export function lineNotesText(notes: readonly LineNote[]): string {
   return notes.map(({ rule, params }) => NOTES[rule](params)).join(" ");
 }
 
+/** Why a line was refused, for an editor that offers no readings of its words. */
+export function refusalText(notes: readonly LineNote[]): string {
+  const { about, name } = notes[0]?.params ?? {};
+  if (about === "transaction")
+    return "Join two writes with + to make them one transaction, or enter them one at a time.";
+  if (about === "data") return "kata cannot tell which table this is about, and does not guess.";
+  if (about === undefined || name === "") return lineNotesText(notes);
+  return `kata cannot read “${name}”, and does not guess.`;
+}
+
 /** Names the words of a line that change nothing. Empty if it has none. */
 export function ignoredText(ignored: readonly string[]): string {
   if (ignored.length === 0) return "";

@@ -5,7 +5,6 @@ import { addJob } from "../edit/edit-steps.ts";
 import { findTable, writeTable } from "../edit/edit-tables.ts";
 import { readBoard } from "../edit/read-board.ts";
 import { applyLine } from "./apply-line.ts";
-import { completeLine } from "./complete-line.ts";
 import { lineNotesText } from "./line-notes.ts";
 import { addColumn } from "./own-names.ts";
 import { lineOf, printLine } from "./step-line.ts";
@@ -32,12 +31,11 @@ test.each([
   ["write", "outbox", "write drivers + write outbox"],
   ["write", "don't use a lock", "write drivers [guard=none]"],
   ["trip", "row lock", "write trips [id=uuid, guard=lock]"],
-  ["send", "outbox", "relay"],
   ["deliver", "ack after commit", "deliver [ack=after]"],
 ])("at the %s step, %s is only offered", (step, typed, stored) => {
   const place = placeAt(step);
   expect(applyLine(typed, place).result).toBeUndefined();
-  const picks = completeLine(typed, place).map(({ line }) => applyLine(line, place).result);
+  const picks = applyLine(typed, place).offers.map(({ line }) => applyLine(line, place).result);
   expect(picks.map((it) => it?.at.text)).toContainEqual(expect.stringContaining(stored));
 });
 
@@ -46,11 +44,11 @@ test.each([
   ["no need for a lock", "no need for a lock"],
   ["do not skip celebrities", "do not skip celebrities"],
   ["write drivers [guard=magic]", "guard=magic"],
-])("%s is neither applied nor completed to a safeguard", (typed, fault) => {
-  const { result, notes } = applyLine(typed, placeAt("write"));
+])("%s is neither applied nor read as a safeguard", (typed, fault) => {
+  const { result, notes, offers } = applyLine(typed, placeAt("write"));
   expect(result).toBeUndefined();
   expect(lineNotesText(notes)).toContain(`“${fault}”`);
-  for (const { line } of completeLine(typed, placeAt("write")))
+  for (const { line } of offers)
     expect(applyLine(line, placeAt("write")).result?.at.text).not.toMatch(/guard=(?!none)|largest/);
 });
 
@@ -107,26 +105,8 @@ test("a pick may be several steps", () => {
   expect(apart).toMatch(/API->>DB: write drivers \[\].*\nAPI->>DB: write audit \[mode=insert\]/);
 });
 
-test("the phrases for the attribute in question are offered for unknown words", () => {
-  const place = { ...placeAt("write"), asked: "commit" };
-  const picks = completeLine("write drivers very carefully", place);
-  expect(picks.map(({ line }) => applyLine(line, place).result?.at.text)).toEqual([
-    "write drivers [commit=separate]",
-    "write drivers [commit=together]",
-  ]);
-  expect(completeLine("write drivers ", place)).toEqual([]);
-});
-
-test.for([
-  ["only if", "only if id is unchanged"],
-  ["only if sta", "only if status is unchanged"],
-])("%s is completed with the user's columns", ([typed, first]) => {
-  expect(completeLine(`write drivers ${typed}`, placeAt("write"))[0]?.label).toBe(first);
-});
-
 test("words without a phrase can be a comment", () => {
   const [own, place] = ["nearest 10 drivers within 3 km by geohash", placeAt("read")];
-  expect(completeLine(`read drivers ${own}`, place)).toEqual([]);
   expect(applyLine(`read drivers ${own}`, place).result?.at.text).toBe(`read drivers [] ${own}`);
 });
 

@@ -35,8 +35,6 @@ export interface LinePlace {
   readonly at: Step | number;
   /** The part of a transaction that a phrase without an operation is about. */
   readonly part?: number | undefined;
-  /** The attribute that Review asks about at this step. */
-  readonly asked?: string | undefined;
   /** Whether the user types without the step's line before them. Then only kata's own verb replaces that line's clauses. */
   readonly keepsClauses?: boolean;
 }

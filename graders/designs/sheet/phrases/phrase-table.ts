@@ -154,28 +154,6 @@ export const PHRASES: readonly Phrase[] = Object.entries(TABLE).flatMap(([verbs,
   phrasesIn(rows, verbs),
 );
 
-/** Terms that mean a phrase only when its attribute is in question. */
-const TERMS_IF_ASKED: Readonly<Record<string, string>> = {
-  "with idempotency key {column}":
-    "keyed by, key on, unique, unique constraint, unique index, primary key, reference, one per, once per, same ID, pass ID, send ID",
-  "only if {column} is unchanged": "if already, unless already, state machine, transition",
-  "in the previous transaction": "atomic, atomically, txn, together, all or nothing",
-  "with a TTL of {duration}":
-    "timeout, time out, drop after, stale after, delete after, seconds, minutes",
-};
-
-/** The phrases with those for an attribute first, so that they win ties. */
-export function phrasesFavoring(attribute: string | undefined): Phrase[] {
-  const favored = PHRASES.filter(({ pairs }) => pairs[0]?.[0] === attribute);
-  return [
-    ...favored.map((it) => ({
-      ...it,
-      terms: it.terms.concat(TERMS_IF_ASKED[it.text]?.split(", ") ?? []),
-    })),
-    ...PHRASES.filter((it) => !favored.includes(it)),
-  ];
-}
-
 export function phrasesIn(rows: string, verbs: string): Phrase[] {
   const lines = rows.trim().split("\n");
   return lines.map((row) => phraseIn(row, verbs.split(" ")));

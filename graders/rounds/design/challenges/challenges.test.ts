@@ -86,14 +86,21 @@ test("a plain verb adds to a step, and keeps its earlier fix", async () => {
   expect(sheetOf(session)).toMatch(/write assignments \[(?=.*guard=lock).*state=pending/);
 });
 
-test("a line with a doubt changes nothing, and each offered reading can be typed", async () => {
+test("a line with a doubt changes nothing, and leads to the clauses, whose options can be typed", async () => {
   const { steps } = readBoard(SILENT).diagrams.find(({ id }) => id === "book")!;
   const start = `book ${steps.findIndex(({ text }) => text === "write assignments") + 1}: `;
-  const { events } = await answered(`${start}row lock`);
-  expect(events.filter(({ kind }) => kind === "placed")).toEqual([]);
-  const lines = events.flatMap((it) => (it.kind === "remark" ? it.text.split("\n") : []));
-  expect(lines.join()).toContain("“row lock”");
-  const offer = lines.find((it) => it.startsWith(start))!;
+  const remarksOn = async (words: string) => {
+    const { events } = await answered(start + words);
+    expect(events.filter(({ kind }) => kind === "placed")).toEqual([]);
+    return events.flatMap((it) => (it.kind === "remark" ? it.text.split("\n") : []));
+  };
+  const refusal = (await remarksOn("row lock")).join();
+  expect(refusal).toMatch(/“row lock”.*Two writes at once/);
+  expect(refusal).not.toContain("with a lock");
+  expect((await remarksOn("?")).join()).toContain("Two writes at once");
+  expect((await remarksOn("transaction")).join()).toContain("in its own transaction");
+  const options = await remarksOn("Two writes at once");
+  const offer = options.find((it) => it.startsWith(`${start}with a lock`))!;
   expect(sheetOf(await answered(offer))).toContain("write assignments [guard=lock]");
 });
 

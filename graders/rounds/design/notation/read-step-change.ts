@@ -6,9 +6,7 @@ import {
   type Step,
 } from "../../../designs/sheet/edit/read-board.ts";
 import { type AppliedLine, applyLine } from "../../../designs/sheet/line/apply-line.ts";
-import { completeLine, inStandardForm } from "../../../designs/sheet/line/complete-line.ts";
-import { phrasesFor, unreadIn } from "../../../designs/sheet/line/search-line.ts";
-import { ignoredText, lineNotesText } from "../../../designs/sheet/line/line-notes.ts";
+import { ignoredText, lineNotesText, refusalText } from "../../../designs/sheet/line/line-notes.ts";
 import { ARROW } from "../../../designs/sheet/line/find-ends.ts";
 import { type LinePlace, lineOf, printLine } from "../../../designs/sheet/line/step-line.ts";
 import { swapSteps } from "../../../designs/sheet/trace/move-step.ts";
@@ -16,6 +14,7 @@ import { meaningfulWords } from "../../../designs/text/filler-words.ts";
 import { type OpenEntry, stepInQuestion } from "../challenges/open-entry.ts";
 import type { OwnDesign } from "../own-design.ts";
 import { sentences } from "../probes/spoken-words.ts";
+import { clauseNames, namedClauseOptions } from "./clause-menu.ts";
 
 /** How a line was read. */
 export interface DesignChange {
@@ -29,8 +28,6 @@ const NUMBERED = /^(?:(after|before) )?(?:step )?(\d+): *(.+)/i;
 const REARRANGING = /^(?:remove (\d+)|move (\d+) to (\d+))$/i;
 /** `100:1 reads to writes` names no step. */
 const RATIO = /^\d+:\d/;
-const MAX_SEARCH_HITS = 3;
-const MAX_READINGS = 8;
 
 /** Reads a change to the listed request, or to the request or job whose ID starts the line. */
 export function readStepChange(
@@ -51,8 +48,7 @@ export function readStepChange(
   const asks = item?.findings.find((it) => it.line === item.line)?.asks;
   const placeAt = (at: Step | number): LinePlace => ({
     ...linePlace(design, diagram, at),
-    ...(typeof at !== "number" &&
-      at.line === item?.line && { part: asks?.part, asked: asks?.attribute }),
+    ...(typeof at !== "number" && at.line === item?.line && { part: asks?.part }),
   });
 
   const [, side, numbered, words] = NUMBERED.exec(typed) ?? [];
@@ -105,24 +101,24 @@ function stepText(place: LinePlace, { from, to }: Step): string {
   return `${from} -> ${to}: ${printLine(lineOf(place))}`;
 }
 
-/** Without a step's number, words are applied only if all of them are read. Prose at most gets an offer. */
+/** Without a step's number, words are applied only if all of them are read. */
 function barePhrase(typed: string, place: LinePlace): DesignChange | undefined {
   const { result, notes, ignored } = applyLine(typed, place);
   const isWhole = result !== undefined && meaningfulWords(ignored.join(" ")).length === 0;
   const isOtherStep = notes.some(({ rule }) => rule === "new-data");
   const saysNothing = ignored.length > 0 && notes.some(({ rule }) => rule === "unchanged");
-  if (isWhole && !isOtherStep && !saysNothing) return applied(typed, place);
-  const offers = offersText(searchHits(typed, place, true), place);
-  return offers === undefined ? undefined : { reading: offers };
+  return isWhole && !isOtherStep && !saysNothing ? applied(typed, place) : undefined;
 }
 
 function applied(typed: string, place: LinePlace): DesignChange {
+  const options = namedClauseOptions(typed, place);
+  if (options !== undefined) return { reading: options };
   const line = applyLine(typed, place);
   const { result, notes, ignored } = line;
-  if (result === undefined) return refused(lineNotesText(notes), typed, line, place);
+  if (result === undefined) return refused(refusalText(notes), line, place);
   // A change in an interview is an answer, so words that would only be a comment are asked about.
   if (ignored.length > 0 && notes.some(({ rule }) => rule === "unchanged"))
-    return refused(`kata reads no change in “${ignored.join(" … ")}”.`, typed, line, place);
+    return refused(`kata reads no change in “${ignored.join(" … ")}”.`, line, place);
   return {
     text: result.text,
     reading: sentences(
@@ -133,27 +129,10 @@ function applied(typed: string, place: LinePlace): DesignChange {
   };
 }
 
-function refused(
-  why: string,
-  typed: string,
-  { offers }: AppliedLine,
-  place: LinePlace,
-): DesignChange {
-  // A reading's meaning stands where its comment would, so that the whole line can be typed.
-  const readings = offers
-    .slice(0, MAX_READINGS)
-    .map(({ line, detail }) => line.replace(/ \/\/ [^;]*/, "") + (detail ? ` // ${detail}` : ""));
-  const lines = readings.length > 0 ? readings : searchHits(typed, place, false);
-  return { reading: sentences(why, offersText(lines, place)) };
-}
-
-/** The phrases that are nearest to the typed words. Listing all phrases for the question would give the fix away. */
-function searchHits(typed: string, place: LinePlace, needsTerm: boolean): string[] {
-  const unasked = { ...place, asked: undefined };
-  const near = needsTerm
-    ? phrasesFor(typed, unreadIn(typed, unasked), unasked).filter(({ terms }) => terms?.length)
-    : completeLine(typed, unasked);
-  return near.slice(0, MAX_SEARCH_HITS).map(({ line }) => inStandardForm(line, place));
+/** Lists the boxes that fit, or else the step's clauses. A reading of words that kata cannot read would be a guess. */
+function refused(why: string, { notes, offers }: AppliedLine, place: LinePlace): DesignChange {
+  const lines = notes[0]?.rule === "doubt" ? [] : offers.map(({ line }) => line);
+  return { reading: sentences(why, offersText(lines, place) ?? clauseNames(place)) };
 }
 
 function offersText(lines: readonly string[], { diagram, at }: LinePlace): string | undefined {

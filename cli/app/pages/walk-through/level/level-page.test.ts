@@ -1,11 +1,11 @@
 // @vitest-environment happy-dom
-import { screen } from "@testing-library/react";
+import { fireEvent, screen } from "@testing-library/react";
 import { beforeEach, expect, test } from "vitest";
 import { PACKAGE_ROOT } from "../../../../../graders/files/package-root.ts";
 import { openWalkThrough } from "../../../../../graders/worksheets/open-walk-through.ts";
 import { testWorkspace } from "../../../../dev/e2e/test-workspace.ts";
 import type { Workspace } from "../../../../workspace/api/workspace.ts";
-import { click, pageOf } from "../../../whiteboard/fixtures/render-board.tsx";
+import { click, fill, pageOf } from "../../../whiteboard/fixtures/render-board.tsx";
 import { typeStep } from "../../../whiteboard/fixtures/render-review.tsx";
 import { renderAnswer } from "../fixtures/render-answer.tsx";
 import { keepDraft, readDraft } from "./drafts.ts";
@@ -42,8 +42,7 @@ test("moving data solves a level, which survives a reload and a look at our fixe
   await visit(LOAD);
   expect(isSolved()).toBe(false);
   await expect.poll(() => find('[data-row="positions"] button')).not.toBeNull();
-  click(find('[data-row="positions"] button')!, "Move or cache this data");
-  click(screen.getAllByText("+ Cache")[0]!);
+  click(find('[data-row="positions"] button')!, "Move it to another box", "New Cache", "Run it");
   await expect.poll(() => logged("solved")).toMatchObject([{ stage: LOAD, wasHelped: false }]);
   await visit(LOAD);
   click(/^Show me/);
@@ -74,27 +73,11 @@ test.for([/Hint/, /^Show me/])("%s counts as help after a reload", async (help) 
   await expect.poll(() => logged("helped")).toHaveLength(1);
   await visit(RACE);
   click(find(".step-line[data-mark]")!);
-  typeStep("only if status is free");
+  click("Add a condition");
+  fill("Column and value", "status = free");
+  fireEvent.submit(screen.getByLabelText("Column and value"));
+  click("Run it");
   await expect.poll(() => logged("solved")).toMatchObject([{ stage: RACE, wasHelped: true }]);
-});
-
-test("Enter offers options instead of dropping words, and the last hint can be typed as it is", async () => {
-  await visit(RACE);
-  click(/Hint/, /Another hint/, /exact edits/, find(".step-line[data-mark]")!);
-  typeStep("update drivers, but collect them first");
-  expect(find('.step-editor [aria-selected="true"]')).not.toBeNull();
-  typeStep("check if the key already exists and if so generate a new one");
-  expect(find('.step-editor [role="status"]')!.textContent).not.toContain("<column>");
-  typeStep(find(".level-edits code")!.textContent);
-  expect(isSolved()).toBe(true);
-});
-
-test("the last hint makes our change, which counts as help and can be undone", async () => {
-  await visit(RACE);
-  click(/Hint/, /Another hint/, /exact edits/, "Make this change");
-  await expect.poll(() => logged("solved")).toMatchObject([{ stage: RACE, wasHelped: true }]);
-  click("Undo");
-  expect(isSolved()).toBe(false);
 });
 
 test("a draft is dropped once its level starts from another design, and not for a new edition", () => {

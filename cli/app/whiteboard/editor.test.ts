@@ -1,0 +1,174 @@
+// @vitest-environment happy-dom
+import { fireEvent, screen } from "@testing-library/react";
+import { expect, test } from "vitest";
+import { addBox, addTypedData, editSketch, TYPED } from "../../../graders/designs/index.ts";
+import { withoutValues } from "../../../graders/fixtures/answers-without-values.ts";
+import { box, button, click, fill, pageOf, press, renderBoard } from "./fixtures/render-board.tsx";
+import { openChallenge, renderReview, textOf } from "./fixtures/render-review.tsx";
+
+const SILENT = withoutValues("uber", pageOf("uber", "answers").markdown).replace(
+  /write assignments \[guard=state\] only.*/,
+  "write assignments",
+);
+
+/** Opens the editor at the first step of a small drawing. */
+function openEditor(): () => string {
+  const saved = renderBoard("url-shortener", "candidate", (sheet) => {
+    let text = addBox(addBox(addBox(sheet, "API", "service"), "DB", "sql"), "Kafka", "queue");
+    text = addTypedData(text, "DB", "urls(code pk, status), clicks(code pk)", TYPED);
+    const arrows = [
+      { from: "Client", to: "API" },
+      { from: "API", to: "DB" },
+    ];
+    return editSketch(text, () => ({ arrows }));
+  });
+  click("Trace", "Add a step");
+  return saved;
+}
+
+function enter(label: string, typed: string): void {
+  fill(label, typed);
+  fireEvent.submit(screen.getByLabelText(label));
+}
+
+const line = () => screen.getByLabelText<HTMLInputElement>("Step").value;
+const clauseNames = () =>
+  [...document.querySelectorAll(".editor-picker .editor-chip")].map((it) => it.textContent);
+
+test("picks and the line are one step, and each updates the other", () => {
+  const saved = openEditor();
+  click("update urls in DB");
+  enter("Column and value", "status = 'busy'");
+  click("Add a condition");
+  enter("Column and value", "owner = :user");
+  click(/^If no row changed/, /^stop if no row changed/);
+  expect(line()).toBe(
+    "update urls set status = 'busy' where owner = ?, and stop if no row changed",
+  );
+  expect(saved()).toContain("Client->>API: [] shorten\n  API->>DB: write urls [");
+  expect(saved()).toContain("urls(code pk, status, owner)");
+
+  fill("Step", "UPDATE urls SET status = 'gone' WHERE status = 'busy'");
+  press("Enter");
+  expect(textOf(".editor-sentence")).toMatch(/set status = 'gone' +where status = 'busy'/);
+  expect(textOf(".editor-sentence")).not.toContain("owner");
+});
+
+test("a comparison that kata cannot check is refused, and says what to do", () => {
+  const saved = openEditor();
+  click("read urls in DB", "Add a condition");
+  const before = saved();
+  enter("Column and value", "expires_at < now");
+  expect(screen.getByRole("alert").textContent).toContain("put anything else in a note");
+  expect(saved()).toBe(before);
+});
+
+test("typing filters the clauses by name, in the order of the whole list", () => {
+  openEditor();
+  click("insert urls in DB", / More$/);
+  const all = clauseNames();
+  click("Close");
+  press("r");
+  fill("Filter the clauses", "retr");
+  expect(clauseNames()).toContain("Retries");
+  expect(clauseNames()).not.toContain("Expires after");
+  expect(clauseNames()).toEqual(all.filter((it) => clauseNames().includes(it)));
+  fill("Filter the clauses", "hybrid");
+  expect(clauseNames()).toEqual(["Note, not checked"]);
+});
+
+test.each([
+  "generate a random 7 character code, retry if it already exists",
+  "put celebrity tweets on a separate queue",
+  "do both in one transaction",
+  "check if the key exists, then insert",
+  "split the tweets over 20 databases by user id",
+])("%j gets no suggestion, and changes nothing that is graded", (words) => {
+  const saved = openEditor();
+  click("insert urls in DB");
+  fill("Step", words);
+  const offered = [...document.querySelectorAll(".editor-line button")].map((it) => it.textContent);
+  expect(offered.filter((it) => !it.startsWith("Keep as a note"))).toEqual([]);
+  expect(textOf(".editor-line")).toMatch(/cannot read|not checked/);
+  press("Enter");
+  expect(saved()).toMatch(/API->>DB: write urls \[mode=insert\]/);
+});
+
+test("words that kata cannot read can be kept as a note, and keep the editor open until then", () => {
+  const saved = openEditor();
+  click("insert urls in DB");
+  fill("Step", "insert urls unless the moon is full");
+  click("Done", /^Keep as a note/);
+  expect(textOf(".editor-note")).toBe("Note, not checked: unless the moon is full");
+  expect(saved()).toContain("write urls [mode=insert] unless the moon is full");
+});
+
+test("a transaction joins two writes to one store, and can be claimed for a queue", () => {
+  const saved = openEditor();
+  click("insert urls in DB", "+ Add a step", "insert clicks in DB", /One transaction/);
+  expect(saved()).toContain("write urls [mode=insert] + write clicks [mode=insert]");
+  click("+ Add a step", "send Kafka", /One transaction/);
+  expect(saved()).toContain("API->>Kafka: send [commit=together]");
+});
+
+test("a cache on an arrow adds three steps, and opens the blank for its expiry", () => {
+  const saved = openEditor();
+  click("read urls in DB", box("DB"), "Arrow from API to DB", /^Put a cache here/, "New Cache");
+  expect(saved()).toMatch(
+    /API->>Cache: read urls\s+opt miss\s+API->>DB: read urls\s+API-\)Cache: write urls\s+end/,
+  );
+  expect(box("Cache").closest(".box")?.className).toContain("new");
+  click("10m");
+  expect(saved()).toContain("write urls [ttl=10m]");
+});
+
+test("a job is built from a new worker, a timer and steps", () => {
+  const saved = openEditor();
+  click("+ Background job", "New Worker", "read urls in DB", "10s", "+ Add a step", "send Kafka");
+  expect(saved()).toMatch(/loop every 10s\s+Worker->>DB: read urls\s+Worker->>Kafka: send\s+end/);
+  click("Delete this job");
+  expect(saved()).not.toContain("loop every");
+});
+
+test("a store gets a table under any name, a key, a partition key and a relay", () => {
+  const saved = openEditor();
+  click("insert urls in DB", box("DB"), /^Add a table/);
+  enter("Name of the table", "sent events");
+  enter("New column", "a, b");
+  click("b", "a", / Unique key$/);
+  expect(saved()).toContain("sent_events(a, b, unique (b, a))");
+  click("Close", /^Shard by/, "code", "Close", /^Send its changes/, / Kafka$/);
+  expect(saved()).toMatch(/\| DB +\| sql +\|[ |]*code/);
+  expect(saved()).toContain("DB-)Kafka: relay");
+});
+
+test("a change is graded once it is run, and Cancel takes all of it back", () => {
+  const saved = renderReview("uber", SILENT);
+  const before = openChallenge();
+  const lockRows = () => click("Describe this step", / Two writes at once$/, /^with a lock/);
+  lockRows();
+  expect(openChallenge()).toEqual(before);
+  expect(textOf(".unrun-changes")).toMatch(/not run yet.*with a lock/);
+  click("Cancel");
+  expect(saved()).toBe(SILENT);
+  lockRows();
+  click("Run it");
+  expect(openChallenge()[1]).toBe("Passed");
+});
+
+test("Cancel keeps the record of help that was seen meanwhile", () => {
+  const saved = renderReview("uber", SILENT);
+  click("Describe this step", "I don’t know", "Cancel");
+  expect(saved()).toContain("help twoRiders");
+});
+
+test("in Review, a box opens in the tray and not in a card, and Escape closes a picker first", () => {
+  renderReview("uber", SILENT);
+  click(box("Matcher"), /^Add machines/);
+  expect(document.querySelector(".draw-card, .draw-toolbar")).toBeNull();
+  press("Escape");
+  expect(button(/^Add machines/)).toBeDefined();
+  expect(document.activeElement?.closest(".editor-tray")).not.toBeNull();
+  press("Escape");
+  expect(document.querySelector(".editor-tray")).toBeNull();
+});

@@ -1,0 +1,35 @@
+import { clausesFor, optionsOf } from "../../../designs/sheet/build/clause-options.ts";
+import { lineOf, type LinePart, type LinePlace } from "../../../designs/sheet/line/step-line.ts";
+
+/* The editor's menus as text, for the terminal. Nothing is ranked, so they give no answer away. */
+
+/** The names of all clauses that a step can have. Undefined for a new step. */
+export function clauseNames(place: LinePlace): string | undefined {
+  const part = partAt(place);
+  if (part === undefined) return undefined;
+  const names = clausesFor(part).map(({ name }) => name);
+  return `To see a clause's options, type "${lineStart(place)}" and its name: ${names.join("; ")}.`;
+}
+
+/** The options of the clause that has exactly this name, as lines to type. `?` lists the names. */
+export function namedClauseOptions(typed: string, place: LinePlace): string | undefined {
+  const [part, wanted] = [partAt(place), typed.trim().toLowerCase()];
+  if (wanted === "?") return clauseNames(place);
+  const clause = part && clausesFor(part).find(({ name }) => name.toLowerCase() === wanted);
+  const options = part && clause ? optionsOf(clause, part, place) : [];
+  // "Only on a miss" is also the clause's own phrase.
+  if (options.length === 0 || options.some(({ text }) => text === wanted)) return undefined;
+  const lines = options.map(({ text, slot }) => {
+    return `${lineStart(place)} ${text.replace("…", `<${slot?.kind}>`)}`;
+  });
+  return ["Type one of these:", ...lines].join("\n");
+}
+
+function partAt(place: LinePlace): LinePart | undefined {
+  const part = lineOf(place).parts[place.part ?? 0];
+  return part?.verb ? part : undefined;
+}
+
+function lineStart({ diagram, at }: LinePlace): string {
+  return `${diagram.id} ${diagram.steps.findIndex((step) => step === at) + 1}:`;
+}
