@@ -1,15 +1,17 @@
 import {
-  type DesignTask,
   diagramAt,
   type ReportedFinding,
   type Place,
   readBoard,
   type ShownDesign,
   type Stage,
+  type System,
+  readSheet,
 } from "../../../../graders/designs/index.ts";
+import { subjectOf } from "../../whiteboard/state/subject-of.ts";
 import type { Highlight, ViewerMarks } from "../../whiteboard/viewer/viewer-props.ts";
 import { culpritsOf } from "./stage-state.ts";
-import { stepChanges } from "./step-changes.ts";
+import { changedSteps } from "./step-changes.ts";
 
 /** The learner's pick and the right answers. */
 export function answerMarks(stage: Stage, pick: string | number | undefined): ViewerMarks {
@@ -28,18 +30,15 @@ export function pointedMarks(place: Place): ViewerMarks {
 }
 
 /** The boxes and steps that are new or changed. */
-export function changeMarks(
-  task: DesignTask,
-  before: ShownDesign,
-  design: ShownDesign,
-): ViewerMarks {
+export function changeMarks(system: System, before: ShownDesign, design: ShownDesign): ViewerMarks {
   const [boxes, steps] = [new Map<string, Highlight>(), new Map<number, Highlight>()];
   for (const change of design.changes) {
     if (change.kind === "box-added") boxes.set(change.box, "new");
     if (change.kind === "box-changed") boxes.set(change.box, "changed");
   }
-  for (const { state, step } of stepChanges(task, before, design).flatMap((it) => it.steps))
-    if (state !== "removed") steps.set(step.line, state === "new" ? state : "changed");
+  const subject = subjectOf(system, readSheet(design.sheet).worksheet);
+  for (const { step, isNew } of subject ? changedSteps(subject, before.sheet, design.sheet) : [])
+    if (!steps.has(step.line)) steps.set(step.line, isNew ? "new" : "changed");
   return { boxes, steps };
 }
 

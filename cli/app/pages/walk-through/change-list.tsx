@@ -1,10 +1,12 @@
-import type { ReactNode } from "react";
-import type { ShownDesign } from "../../../../graders/designs/index.ts";
+import { type ReactNode, useMemo } from "react";
+import { partDifferences, readSheet, type ShownDesign } from "../../../../graders/designs/index.ts";
 import { Markdown } from "../../../ui/markdown/markdown.tsx";
 import { Card } from "../../../ui/parts/card.tsx";
 import { changeSentences } from "../../../ui/walk-through/change-words.ts";
-import { StepWords } from "../../whiteboard/viewer/step-words.tsx";
-import { stepChanges } from "./step-changes.ts";
+import { ChangeGroups } from "../../whiteboard/review/change-groups.tsx";
+import { type ChangeGroup, partLines, requestLines } from "../../whiteboard/review/change-lines.ts";
+import { subjectOf } from "../../whiteboard/state/subject-of.ts";
+import { dialectOf } from "../../whiteboard/text/dialect.ts";
 import type { Answer } from "./use-answer.ts";
 
 interface Props {
@@ -15,38 +17,36 @@ interface Props {
   readonly isOpen: boolean;
 }
 
-/** How a design differs from the one before: its boxes, its tables and its steps. */
+/** How a design differs from the one before: its boxes, its tables, and its steps as the editor says them. */
 export function ChangeList({ answer, title, before, design, isOpen }: Props): ReactNode {
-  const task = answer.page.system.design;
-  if (before === undefined || task === undefined) return undefined;
-  const sentences = design.changes.flatMap((it) => changeSentences(it, design));
-  const requests = stepChanges(task, before, design);
-  if (sentences.length + requests.length === 0) return undefined;
+  const groups = useMemo(
+    () => (before ? changeGroups(answer, before.sheet, design.sheet) : []),
+    [answer, before, design],
+  );
+  // A shown sheet has kata's sizes, so only `changes` knows which settings the author has changed.
+  const sentences = design.changes
+    .filter(({ kind }) => kind === "box-changed")
+    .flatMap((it) => changeSentences(it, design));
+  if (before === undefined || sentences.length + groups.length === 0) return undefined;
   return (
     <Card as="details" isInset padding="compact" className="walk-changes" open={isOpen}>
       <summary>{title}</summary>
       {sentences.length > 0 && <Markdown document={sentences.join(" ")} />}
-      {requests.map(({ label, steps }) => (
-        <div key={label}>
-          <p className="request">{label}</p>
-          <ul>
-            {steps.map(({ state, step, details, dropped }, at) => (
-              <li key={at} className={state}>
-                <span className="state">{state}</span>
-                <span>
-                  <StepWords step={step} details={state === "removed" ? undefined : details} />
-                  {dropped.length > 0 && (
-                    <small className="dropped">
-                      <span className="visually-hidden">Before: </span>
-                      <del>{dropped.join(" ")}</del>
-                    </small>
-                  )}
-                </span>
-              </li>
-            ))}
-          </ul>
-        </div>
-      ))}
+      <ChangeGroups groups={groups} />
     </Card>
   );
+}
+
+function changeGroups({ page }: Answer, before: string, after: string): ChangeGroup[] {
+  const subject = subjectOf(page.system, readSheet(after).worksheet);
+  if (subject === undefined) return [];
+  const parts = partDifferences(dialectOf(subject.task), before, after);
+  const isOfNewBox = (name: string): boolean =>
+    parts.some((it) => it.kind === "box" && it.box.name === name);
+  const lines = partLines(
+    parts.filter(
+      (it) => it.kind !== "setting" || (it.setting === "shard key" && isOfNewBox(it.box.name)),
+    ),
+  );
+  return [...(lines.length > 0 ? [{ lines }] : []), ...requestLines(subject, before, after)];
 }

@@ -49,8 +49,8 @@ export function ChapterBoard(
   const marks = (): ViewerMarks => {
     if (pointed !== undefined) return pointedMarks(pointed);
     if (stage && !fix) return isAsking ? {} : answerMarks(stage, pick);
-    const [task, before] = [answer.page.system.design, stage?.design ?? entry.before];
-    return task && before ? changeMarks(task, before, design) : {};
+    const before = stage?.design ?? entry.before;
+    return before ? changeMarks(answer.page.system, before, design) : {};
   };
   const failure = isAsking ? undefined : design.timeline?.harm?.replaceAll("`", "");
   // Green gauges and latencies would contradict a failure that only the script computes.

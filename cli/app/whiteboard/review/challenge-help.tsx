@@ -1,4 +1,4 @@
-import { Fragment, type ReactElement, type ReactNode, use, useMemo } from "react";
+import { type ReactElement, type ReactNode, use, useMemo } from "react";
 import {
   type Challenge,
   inOwnWords,
@@ -20,7 +20,8 @@ import { keepingPlaces } from "../layout/keep-places.ts";
 import { CompareAddress, usePage } from "../state/page.ts";
 import { useDispatch } from "../state/use-ui.ts";
 import { useWhiteboard, type Whiteboard } from "../state/whiteboard.ts";
-import { changeLines } from "./change-lines.ts";
+import { ChangeGroups } from "./change-groups.tsx";
+import { type ChangeGroup, changeLines } from "./change-lines.ts";
 import { partBehind } from "./written-part.tsx";
 import { choiceText } from "./choice-text.ts";
 
@@ -74,7 +75,11 @@ export function ChallengeHelp({ guide, item }: Props): ReactElement {
     (isOurs && guide.explanation) ||
     adviceOn(whiteboard, item) ||
     (part && PART_IDEAS[part]);
-  const { lines } = changeLines(sheet.text, change?.changedSheet ?? sheet.text);
+  const groups = useMemo(
+    () => (subject && change ? changeLines(subject, sheet.text, change.changedSheet) : []),
+    [subject, sheet.text, change],
+  );
+  const lines = groups.flatMap((it) => it.lines);
   const shown = [advice, ...lines.map(({ text }) => text)].join(" ");
   const terms = Object.entries(TERMS).filter(
     ([term]) => term !== idea?.name && new RegExp(`\\b${term}(?:e?s|ed)?\\b`, "i").test(shown),
@@ -88,7 +93,7 @@ export function ChallengeHelp({ guide, item }: Props): ReactElement {
       {advice && <p>{withCode(advice)}</p>}
       {change && <h5>{isReading ? "If no answer below fits" : "On your board"}</h5>}
       {change ? (
-        <ChangeToMake item={item} change={change} />
+        <ChangeToMake item={item} change={change} groups={groups} />
       ) : (
         !advice && <p>kata has no change to suggest. Answer below for the design that you mean.</p>
       )}
@@ -108,8 +113,14 @@ export function ChallengeHelp({ guide, item }: Props): ReactElement {
   );
 }
 
-/** The user types a change to one step. kata offers to make a larger one. */
-function ChangeToMake({ item, change }: { item: OpenItem; change: SuggestedChange }): ReactNode {
+interface ChangeProps {
+  readonly item: OpenItem;
+  readonly change: SuggestedChange;
+  readonly groups: readonly ChangeGroup[];
+}
+
+/** The change as steps that the user could build, and the button that makes it. */
+function ChangeToMake({ item, change, groups }: ChangeProps): ReactNode {
   const { sheet, subject, run } = useWhiteboard();
   const dispatch = useDispatch();
   if (
@@ -119,15 +130,8 @@ function ChangeToMake({ item, change }: { item: OpenItem; change: SuggestedChang
     item.says.rule !== "ask-partition-keys"
   )
     return <p>This works: {withCode(choiceText(item.question, change.choice))}</p>;
-  const { lines, phrase } = changeLines(sheet.text, change.changedSheet);
-  if (phrase !== undefined)
-    return (
-      <>
-        <p>Click the step {phrase.step}, and type:</p>
-        <pre>{phrase.text}</pre>
-      </>
-    );
-  const requests = [...new Set(lines.map(({ request }) => request))];
+  const lines = groups.flatMap((it) => it.lines);
+  const requests = groups.map(({ request }) => request?.id);
   // Our steps also solve the other open challenges of their requests.
   const changedSheet = (): string => {
     let text = change.changedSheet;
@@ -143,20 +147,7 @@ function ChangeToMake({ item, change }: { item: OpenItem; change: SuggestedChang
     sheet.restore(keepingPlaces(changedSheet)(sheet.text));
     dispatch.closeEditor();
   };
-  const list = (
-    <pre>
-      {requests.map((id) => (
-        <Fragment key={id ?? ""}>
-          {id && <b>{subject?.task.requests[id]?.label ?? "Background job"}</b>}
-          {lines
-            .filter(({ request }) => request === id)
-            .map(({ text, isRemoved }, at) =>
-              isRemoved ? <del key={at}>{text}</del> : <ins key={at}>{text}</ins>,
-            )}
-        </Fragment>
-      ))}
-    </pre>
-  );
+  const list = <ChangeGroups groups={groups} />;
   return (
     <>
       {change.borrows === "steps" && (
@@ -164,7 +155,7 @@ function ChangeToMake({ item, change }: { item: OpenItem; change: SuggestedChang
       )}
       {lines.length > MAX_UNFOLDED_LINES ? (
         <details>
-          <summary>Show the {lines.length} changed lines</summary>
+          <summary>Show the {lines.length} changes</summary>
           {list}
         </details>
       ) : (

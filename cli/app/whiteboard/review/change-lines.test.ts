@@ -1,20 +1,81 @@
 import { expect, test } from "vitest";
 import { loadSystem } from "../../../../graders/designs/authoring/open/load-system.ts";
+import {
+  addBox,
+  addEntries,
+  readBoard,
+  readSheet,
+  setBoxCell,
+  setPolicy,
+} from "../../../../graders/designs/index.ts";
+import { setDiagramText } from "../../../../graders/designs/sheet/edit/edit-steps.ts";
+import { createVariant } from "../../../../graders/designs/task/variant.ts";
 import { PACKAGE_ROOT } from "../../../../graders/files/package-root.ts";
+import { renderMarkdown } from "../../../../graders/worksheets/render-markdown.ts";
+import { subjectOf } from "../state/subject-of.ts";
 import { changeLines } from "./change-lines.ts";
 
-const { answer } = loadSystem(PACKAGE_ROOT, "url-shortener").design!;
+const system = loadSystem(PACKAGE_ROOT, "twitter");
+const ours = renderMarkdown({
+  variant: createVariant(system),
+  audience: "answers",
+  prefix: "decimal",
+  hints: false,
+  katas: [],
+});
+const subject = subjectOf(system, readSheet(ours).worksheet)!;
 
-test("a change to a response is shown", () => {
-  const { lines } = changeLines(answer.replace("[ttl=0s]", "[ttl=1d]"), answer);
-  expect(lines.map(({ isRemoved }) => isRemoved)).toEqual([true, false]);
+const linesBetween = (before: string, after: string) =>
+  changeLines(subject, before, after).flatMap(({ lines }) =>
+    lines.map(({ state, text }) => `${state} ${text}`),
+  );
+
+function withSteps(steps: readonly string[]): string {
+  const lines = ["sequenceDiagram", "Client->>Tweet service: post", ...steps];
+  return setDiagramText(ours, readBoard(ours).diagrams[0]!.fences[0]!, lines.join("\n"));
+}
+
+const [WRITE, SEND, REPLY] = [
+  "Tweet service->>Tweets DB: write tweets",
+  "Tweet service->>Kafka: send",
+  "Tweet service-->>Client: 201",
+];
+
+test.for<[string[], string[], string[]]>([
+  [
+    [`${WRITE} [mode=update, id=uuid]`],
+    [`${WRITE} [mode=update, id=uuid, where=status:free]`],
+    ["changed update tweets: where status = 'free'"],
+  ],
+  [[`${WRITE} [guard=lock]`], [WRITE], ["changed write tweets: no longer “with a lock”"]],
+  [[WRITE, SEND], ["par", WRITE, "and", SEND, "end"], ["changed send to Kafka: in parallel"]],
+  [[WRITE, SEND, REPLY], [WRITE, REPLY, SEND], ["changed send to Kafka: after the reply"]],
+  [[WRITE, SEND], [SEND, WRITE], ["moved write tweets: moved after “send to Kafka”"]],
+  [[WRITE], [WRITE.replace("Tweets DB", "Tweet cache")], ["changed write tweets: in Tweet cache"]],
+  [
+    [WRITE],
+    [`${WRITE} + write outbox`],
+    ["new write outbox in Tweets DB, in one transaction with the previous step"],
+  ],
+  [
+    [WRITE],
+    [WRITE, "Tweet service->>Feed service: post", "Feed service->>Feed cache: read feeds"],
+    ["new read feeds in Feed cache"],
+  ],
+  [[REPLY], [`${REPLY} [ttl=1d]`], ["changed reply to Client: with a TTL of 1d"]],
+])("%j to %j is told as %j", ([before, after, told]) => {
+  const lines = linesBetween(withSteps(before), withSteps(after));
+  expect(lines.filter((it) => !it.includes("A table"))).toEqual(told);
 });
 
-test("a step that moves to another request is not a phrase to type", () => {
-  const step = "  Web servers->>Redis: delete links\n";
-  const moved = answer.replace(step, "").replace("read clicks\n", `$&${step}`);
-  expect(changeLines(answer, moved)).toMatchObject({
-    phrase: undefined,
-    lines: [{ request: "remove" }, { request: "stats" }],
-  });
+test("boxes, columns, keys and the policy are told in words", () => {
+  const withBox = setBoxCell(addBox(ours, "Archive", "kv"), "Archive", "shard key", "id");
+  const after = setPolicy(addEntries(withBox, "tweets", "sent, index (sent)"), "timeout=7s");
+  expect(linesBetween(setPolicy(ours, ""), after)).toEqual([
+    "new A box, Archive (Key-value store)",
+    "changed Archive: partition key id",
+    "new A column sent in tweets",
+    "new An index on sent in tweets",
+    "new Every call: with a timeout of 7s",
+  ]);
 });

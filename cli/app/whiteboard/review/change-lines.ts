@@ -1,125 +1,123 @@
 import {
   isAnswerLine,
-  stepMessage,
-  printPhrases,
-  readBoard,
-  writtenPolicy,
+  type PartDifference,
+  partDifferences,
+  type RequestDifference,
+  type SheetReader,
+  type StepDifference,
+  stepDifferences,
+  type Subject,
 } from "../../../../graders/designs/index.ts";
 import { firstFieldOf } from "../state/graded-parts.ts";
+import { dialectOf } from "../text/dialect.ts";
+import { unescaped } from "../text/edit-message.ts";
+import { actionName, actionText, changedDetails, hasNewTarget } from "./action-words.ts";
+import { isOfNewTable, partText } from "./part-words.ts";
 
-interface Change {
-  readonly lines: readonly {
-    readonly text: string;
-    readonly isRemoved: boolean;
-    readonly request: string | undefined;
-  }[];
-  /** The new phrase, if the change only rewords one step. */
-  readonly phrase:
-    { readonly line: number; readonly step: string; readonly text: string } | undefined;
-}
-
-/** One thing that a design states, in the board's words. */
-interface Statement {
-  /** The ID of a step's request. */
-  readonly request?: string;
-  readonly line?: number;
-  /** Whether phrases say all that a step states. */
-  readonly isTypable?: boolean;
-  /** Whether a step has no words of its own, so that only its arrow identifies it. */
-  readonly isBare?: boolean;
-  readonly place: string;
+export interface ChangeLine {
+  readonly state: StepDifference["state"];
   readonly text: string;
+  /** The box that makes the step. */
+  readonly caller?: string;
+  /** Where a new step goes, if the line above does not show that. */
+  readonly position?: string | undefined;
+  /** The step's new note. */
+  readonly note?: string | undefined;
 }
 
-/** The difference between two sheets, in boxes, steps and tables. */
-export function changeLines(before: string, after: string): Change {
-  const [old, now] = [statementsIn(before), statementsIn(after)];
-  const [removed, added] = [without(old, now), without(now, old)];
-  // A change of order adds and removes nothing, so show the steps that have moved.
-  if (removed.length + added.length === 0) {
-    removed.push(...old.filter((it, at) => !isSame(it, now[at])));
-    added.push(...now.filter((it, at) => !isSame(it, old[at])));
+/** The changes to one request or job, or those to the boxes and tables. */
+export interface ChangeGroup {
+  readonly request?: { readonly id: string; readonly label: string };
+  readonly lines: readonly ChangeLine[];
+}
+
+export function readerOf(subject: Subject): SheetReader {
+  return { subject, dialect: dialectOf(subject.task) };
+}
+
+/** The difference between two sheets, in the editor's words. A changed step says only what has changed. */
+export function changeLines(subject: Subject, before: string, after: string): ChangeGroup[] {
+  const parts = partDifferences(dialectOf(subject.task), before, after);
+  const lines = [...partLines(parts), ...apiLines(before, after)];
+  return [...(lines.length > 0 ? [{ lines }] : []), ...requestLines(subject, before, after)];
+}
+
+export function requestLines(subject: Subject, before: string, after: string): ChangeGroup[] {
+  return stepDifferences(readerOf(subject), before, after).flatMap((request) => {
+    const lines = request.steps.flatMap((it) => stepLine(it, request) ?? []);
+    const label = requestLabel(subject, request);
+    return lines.length === 0 ? [] : { request: { id: request.diagram.id, label }, lines };
+  });
+}
+
+export function requestLabel({ task }: Subject, { diagram, state }: RequestDifference): string {
+  const { id, name, isJob, steps } = diagram;
+  if (isJob) return `${state === "new" ? "A" : "The"} background job in ${steps[0]?.from}`;
+  const label = task.requests[id]?.label ?? name;
+  return label.charAt(0).toUpperCase() + label.slice(1);
+}
+
+/** Where a new or moved step goes. Undefined for a reply, and for a step that follows another listed step. */
+export function positionOf(
+  { action, previous }: StepDifference,
+  { state, steps }: RequestDifference,
+): string | undefined {
+  const isListed = steps.some((it) => it.action === previous && it.state === "new");
+  if (state === "new" || isListed || action.place.at.isReply) return undefined;
+  return previous ? `after “${actionName(previous)}”` : "as the first step";
+}
+
+/** A new table's line lists its columns. */
+export function partLines(parts: readonly PartDifference[]): ChangeLine[] {
+  const listed = parts.filter((it) => it.kind !== "column" || !isOfNewTable(it, parts));
+  return listed.map((part) => {
+    const columns = parts.flatMap((it) =>
+      it.kind === "column" && !it.isRemoved && part.kind === "table" && it.table === part.table
+        ? it.column
+        : [],
+    );
+    const text = partText(part) + (columns.length > 0 ? `, with ${columns.join(", ")}` : "");
+    return {
+      state: part.kind === "setting" ? "changed" : part.isRemoved ? "removed" : "new",
+      text,
+    };
+  });
+}
+
+function stepLine(difference: StepDifference, request: RequestDifference): ChangeLine | undefined {
+  const { state, action, was } = difference;
+  const { from: caller, to } = action.place.at;
+  if (state === "removed") return { state, caller, text: actionText(action) };
+  const note = action.note !== "" && action.note !== was?.note ? unescaped(action.note) : undefined;
+  const { added, dropped } = changedDetails(difference);
+  const details = added.map(({ text }) => text);
+  if (was === undefined) {
+    const text = [actionText(action), ...details].join(", ");
+    return { state, caller, text, note, position: positionOf(difference, request) };
   }
-  const [[was], [first]] = [removed, added];
-  const isReworded =
-    removed.length + added.length === 2 &&
-    first?.place === was?.place &&
-    first?.request === was?.request &&
-    first?.isTypable === true;
-  return {
-    phrase:
-      isReworded && was?.line
-        ? { line: was.line, step: `“${was.isBare ? was.place : was.text}”`, text: first.text }
-        : undefined,
-    lines: [...removed, ...added].map(({ place, text, request }, at) => ({
-      request,
-      text: [place, text].filter(Boolean).join(": "),
-      isRemoved: at < removed.length,
-    })),
-  };
+  const changes = [
+    was.own?.verb !== action.own?.verb && `instead of ${was.own?.verb}`,
+    hasNewTarget(difference) &&
+      `${action.own?.part.data ? "in" : "now to"} ${to === caller ? "its memory" : to}`,
+    was.place.at.from !== caller && `by ${caller}`,
+    state === "moved" && `moved ${positionOf(difference, { ...request, steps: [] }) ?? ""}`.trim(),
+    ...details,
+    ...dropped.map(({ text }) => `no longer “${text}”`),
+  ].filter(Boolean);
+  if (changes.length === 0)
+    return note ? { state, caller, text: actionName(action), note } : undefined;
+  const name = actionName(action.own?.part.data ? action : was);
+  return { state, caller, text: `${name}: ${changes.join(", ")}`, note };
 }
 
-function statementsIn(sheet: string): Statement[] {
-  const { table, diagrams } = readBoard(sheet);
-  const statements: Statement[] = [];
-  for (const { row } of table) {
-    if (row === undefined) continue;
-    const cells = [
-      row.kind,
-      row.machines && `${row.machines} machines`,
-      row.shards && `${row.shards} shards`,
-      row.copies && `${row.copies} replicas`,
-      row["shard key"] && `partition key: ${row["shard key"]}`,
-      row.regions && `regions: ${row.regions}`,
-    ];
-    statements.push({ place: `Box ${row.box}`, text: cells.filter(Boolean).join(", ") });
-  }
-  for (const { id, steps } of diagrams)
-    for (const step of steps) {
-      const { from, to, frames, arrow, isReply, line } = step;
-      const remarks = [
-        ...frames.map(({ label }) => label.replace("[] ", "")).filter(Boolean),
-        ...(arrow === "open" ? ["async"] : []),
-      ];
-      const place = `${from} → ${to}${remarks.length > 0 ? ` (${remarks.join(", ")})` : ""}`;
-      const { parts, comment } = stepMessage(step);
-      const phrased = parts.map(({ words, pairs = [] }) => ({
-        words,
-        pairs: pairs.filter(hasPhrase),
-      }));
-      const isTypable = !printPhrases(parts).includes("[");
-      const label = isTypable
-        ? printPhrases(parts)
-        : [printPhrases(phrased).replace("[]", ""), comment].filter(Boolean).join(": ");
-      statements.push({
-        request: id,
-        line,
-        place,
-        isTypable: isTypable && !isReply,
-        isBare: !parts[0]?.words,
-        text: isReply && !parts[0]?.pairs?.length ? "response" : label,
-      });
-    }
-  for (const part of ["dataModel", "api"] as const)
-    for (const text of firstFieldOf(sheet, part)?.raw.split("\n") ?? [])
-      if (text !== "" && !isAnswerLine(text)) statements.push({ place: "", text });
-  const policy = writtenPolicy(sheet);
-  return policy === "" ? statements : [...statements, { place: "Policy", text: policy }];
-}
-
-function hasPhrase(pair: readonly [string, string]): boolean {
-  return !printPhrases([{ words: "call", pairs: [pair] }]).includes("[");
-}
-
-function without(statements: readonly Statement[], others: readonly Statement[]): Statement[] {
-  const left = [...statements];
-  for (const other of others) {
-    const at = left.findIndex((it) => isSame(it, other));
-    if (at !== -1) left.splice(at, 1);
-  }
-  return left;
-}
-
-function isSame(a: Statement, b: Statement | undefined): boolean {
-  return a.place === b?.place && a.text === b.text && a.request === b.request;
+function apiLines(before: string, after: string): ChangeLine[] {
+  const linesIn = (sheet: string): string[] =>
+    (firstFieldOf(sheet, "api")?.raw.split("\n") ?? []).filter(
+      (it) => it !== "" && !isAnswerLine(it),
+    );
+  const [old, now] = [linesIn(before), linesIn(after)];
+  return [
+    ...old.filter((it) => !now.includes(it)).map((text) => ({ state: "removed", text }) as const),
+    ...now.filter((it) => !old.includes(it)).map((text) => ({ state: "new", text }) as const),
+  ];
 }

@@ -85,6 +85,12 @@ export function optionsOf(clause: Clause, part: LinePart, place: LinePlace): Cla
   });
 }
 
+/** Whether a clause leaves nothing to choose, such as "Only on a miss". */
+export function hasOneOption(clause: Clause, part: LinePart): boolean {
+  const [first, second] = phrasesOf(clause, part);
+  return first !== undefined && second === undefined && !SLOT.test(first.text);
+}
+
 /** A clause's phrases that fit a part. If none names the part's operation, all do. */
 export function phrasesOf(clause: Clause, { verb }: LinePart): Phrase[] {
   let all = allPhrasesOf(clause);

@@ -17,9 +17,23 @@ export {
   setValues,
   splitPart,
 } from "./change-step.ts";
-export { type ClauseOption, clausesFor, filterClauses, optionsOf } from "./clause-options.ts";
+export {
+  type ClauseOption,
+  clausesFor,
+  filterClauses,
+  hasOneOption,
+  optionsOf,
+} from "./clause-options.ts";
 export { type Clause, CLAUSES } from "./clause-table.ts";
 export { columnChoices, readColumnValue } from "./column-choices.ts";
+export { type BoxSetting, type PartDifference, partDifferences } from "./part-differences.ts";
+export {
+  type Action,
+  type RequestDifference,
+  type SheetReader,
+  type StepDifference,
+  stepDifferences,
+} from "./step-differences.ts";
 export { type Sentence, type SentencePart, sentenceOf } from "./sentence.ts";
 export {
   boxTargets,

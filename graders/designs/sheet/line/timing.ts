@@ -1,4 +1,4 @@
-import { durationSeconds } from "../../quantity/units.ts";
+import { durationSeconds, SECONDS } from "../../quantity/units.ts";
 import { blockAttributes } from "../drawing/block-attributes.ts";
 import type { Dialect } from "../edit/dialect.ts";
 import { changeStep } from "../edit/edit-steps.ts";
@@ -22,9 +22,16 @@ export function timingOf(diagram: Diagram, step: Step, dialect: Dialect): Map<st
       TIMING.some(({ pairs }) => pairs[0]?.[1] === branch) ? branch : "[] sometimes",
     );
   if (isBesidePrevious(diagram, step)) timing.set("parallel", "yes");
-  if (seconds !== undefined) timing.set("every", `${seconds}s`);
+  if (seconds !== undefined) timing.set("every", intervalText(seconds));
   if (replyBefore(diagram, step)?.sent !== undefined) timing.set("replied", "yes");
   return timing;
+}
+
+/** An interval in the largest unit that divides it, such as `10m`. */
+function intervalText(seconds: number): string {
+  const units = Object.entries({ d: SECONDS.day, h: SECONDS.hour, m: SECONDS.minute, s: 1 });
+  const [unit, size] = units.find(([, it]) => seconds % it === 0) ?? ["ms", 0.001];
+  return `${Number((seconds / size).toFixed(3))}${unit}`;
 }
 
 /** Changes one entry of a step's timing. An interval repeats a whole job or poll, and batches a later step of a request. */

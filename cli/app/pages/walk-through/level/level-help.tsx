@@ -1,61 +1,43 @@
-import { type ReactElement, useState } from "react";
+import { type ReactElement, type ReactNode, useMemo, useState } from "react";
 import { Button } from "../../../../ui/parts/button.tsx";
-import { keptFix } from "../../../../ui/walk-through/outcome-words.ts";
 import { Icon } from "../../../controls/icon.tsx";
 import { takeFocus } from "../../../controls/take-focus.ts";
 import { withCode } from "../../../whiteboard/findings/findings.tsx";
-import { keepingPlaces } from "../../../whiteboard/layout/keep-places.ts";
-import { useDispatch } from "../../../whiteboard/state/use-ui.ts";
+import { ChangeGroups } from "../../../whiteboard/review/change-groups.tsx";
 import { useWhiteboard } from "../../../whiteboard/state/whiteboard.ts";
 import type { LevelProps } from "../answer-props.ts";
 import { showFixes } from "../stage-state.ts";
-import { ExactEdits } from "./exact-edits.tsx";
+import { generatedHints } from "./hint-lines.ts";
+
+interface Hint {
+  readonly title: string;
+  readonly body: ReactNode;
+}
 
 /** A level's hints, and the button that shows its listed fixes. */
-export function LevelHelp({
-  learner,
-  stage,
-  level,
-  verdict: { isSolved },
-}: LevelProps): ReactElement {
-  const { sheet } = useWhiteboard();
-  const dispatch = useDispatch();
+export function LevelHelp(props: LevelProps): ReactElement {
+  const { learner, stage, verdict } = props;
+  const hints = useHints(props);
   const [hintCount, setHintCount] = useState(0);
-  const kept = keptFix(stage);
+  const next = hints[hintCount];
   const showHint = (): void => {
     if (!learner.helped.has(stage.id)) learner.record({ kind: "helped", stage: stage.id });
     setHintCount(hintCount + 1);
   };
   return (
     <>
-      {!isSolved && (
-        <>
-          {level.hints.slice(0, hintCount).map((hint) => (
-            <blockquote key={hint} ref={takeFocus} tabIndex={-1}>
-              <small>Hint</small> {withCode(hint)}
-            </blockquote>
-          ))}
-          {kept && hintCount > level.hints.length && (
-            <ExactEdits
-              before={stage.design}
-              after={kept.design}
-              onApply={() => {
-                sheet.edit(keepingPlaces(() => level.solvedSheet));
-                dispatch.closeEditor();
-              }}
-            />
-          )}
-        </>
-      )}
+      {hints.slice(0, verdict.isSolved ? 0 : hintCount).map(({ title, body }, at) => (
+        <blockquote key={title} ref={takeFocus} tabIndex={-1} className="level-hint">
+          <small>
+            Hint {at + 1} of {hints.length}: {title}
+          </small>
+          {body}
+        </blockquote>
+      ))}
       <div className="review-actions">
-        {!isSolved && hintCount <= level.hints.length && (
+        {!verdict.isSolved && next && (
           <Button onClick={showHint}>
-            <Icon name="hint" />{" "}
-            {hintCount === level.hints.length
-              ? "Show the exact edits"
-              : hintCount === 0
-                ? "Hint"
-                : "Another hint"}
+            <Icon name="hint" /> {hintCount === 0 ? "Hint" : `Next hint: ${next.title}`}
           </Button>
         )}
         <Button onClick={() => showFixes(stage, learner)}>
@@ -64,4 +46,26 @@ export function LevelHelp({
       </div>
     </>
   );
+}
+
+/** The author's idea, the parts that our fix needs, and its steps with blanks. */
+function useHints({ level }: LevelProps): Hint[] {
+  const { subject } = useWhiteboard();
+  const generated = useMemo(() => subject && generatedHints(subject, level), [subject, level]);
+  const idea = { title: "the idea", body: level.hints.map((it) => <p key={it}>{withCode(it)}</p>) };
+  if (generated === undefined || generated.steps.length === 0) return [idea];
+  const parts = (
+    <ul>
+      {generated.parts.map((it) => (
+        <li key={it}>{it}</li>
+      ))}
+    </ul>
+  );
+  const steps = (
+    <>
+      <ChangeGroups groups={generated.steps} />
+      <p className="soft">Click a step or a box, and fill in the blanks. Any names will do.</p>
+    </>
+  );
+  return [idea, { title: "the parts", body: parts }, { title: "the steps", body: steps }];
 }

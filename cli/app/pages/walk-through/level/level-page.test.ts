@@ -80,6 +80,16 @@ test.for([/Hint/, /^Show me/])("%s counts as help after a reload", async (help) 
   await expect.poll(() => logged("solved")).toMatchObject([{ stage: RACE, wasHelped: true }]);
 });
 
+test("hints come in three steps, change nothing, and stay while the editor is open", async () => {
+  await visit(RACE);
+  click(/Hint/, /the parts/, /the steps/, find(".step-line[data-mark]")!);
+  expect(find(".editor-sentence")).not.toBeNull();
+  expect(find(".level-hint li")!.textContent).toBe("A change to “Book a ride”");
+  expect(find(".level-hint .change-groups")!.textContent).toContain("where ___ = ___");
+  expect(find(".level-hint button")).toBeNull();
+  expect(isSolved()).toBe(false);
+});
+
 test("a draft is dropped once its level starts from another design, and not for a new edition", () => {
   const start = ours.stages.find(({ id }) => id === RACE)!.level!.sheet;
   const older = start.replace("edition: 5", "edition: 4").replace("One step per line", "Steps");

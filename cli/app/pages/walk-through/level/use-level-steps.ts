@@ -8,7 +8,7 @@ import { type StepEditing, useStepEditing } from "../../../whiteboard/review/use
 import { useWhiteboard } from "../../../whiteboard/state/whiteboard.ts";
 import type { StepMark } from "../../../whiteboard/steps/step-list.tsx";
 import type { LevelProps } from "../answer-props.ts";
-import { stepChanges } from "../step-changes.ts";
+import { changedSteps } from "../step-changes.ts";
 
 /** The request that a level is about, with its steps at fault, or once it is solved, the steps of the fix. */
 export function useLevelSteps(
@@ -17,9 +17,7 @@ export function useLevelSteps(
 ): StepEditing {
   const { subject, sheet } = useWhiteboard();
   const steps = useStepEditing({ item: verdict.items[0], goodLine, request: stage.design.diagram });
-  const changes =
-    subject && verdict.isSolved ? stepChanges(subject.task, level, { sheet: sheet.text }) : [];
-  const fixed = changes.flatMap((it) => it.steps).filter(({ state }) => state !== "removed");
+  const fixed = subject && verdict.isSolved ? changedSteps(subject, level.sheet, sheet.text) : [];
   const found = [
     fixed.map(({ step }): StepMark => ({ line: step.line, tone: "good" })),
     steps.marks,

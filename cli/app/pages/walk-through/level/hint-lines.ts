@@ -1,0 +1,149 @@
+import {
+  type Action,
+  CLAUSES,
+  findBox,
+  hasOneOption,
+  readBoard,
+  tableTargets,
+  type Level,
+  type PartDifference,
+  partDifferences,
+  POLICY_ATTRIBUTES,
+  type PolicyName,
+  type RequestDifference,
+  type StepDifference,
+  stepDifferences,
+  type Subject,
+} from "../../../../../graders/designs/index.ts";
+import { KINDS } from "../../../whiteboard/layout/kinds.ts";
+import {
+  actionName,
+  actionText,
+  changedDetails,
+  type Detail,
+  hasNewTarget,
+  JOINED,
+} from "../../../whiteboard/review/action-words.ts";
+import {
+  type ChangeGroup,
+  type ChangeLine,
+  positionOf,
+  readerOf,
+  requestLabel,
+} from "../../../whiteboard/review/change-lines.ts";
+import {
+  isOfNewTable,
+  KEY_NAMES,
+  partText,
+  SETTING_NAMES,
+} from "../../../whiteboard/review/part-words.ts";
+
+/** The hints that follow a level's idea. Both come from our fix. */
+export interface GeneratedHints {
+  /** The boxes, tables, columns and jobs that the fix needs, and the requests that it changes. */
+  readonly parts: readonly string[];
+  /** Its steps and settings, with blanks for what the learner must choose. */
+  readonly steps: readonly ChangeGroup[];
+}
+
+const BLANK = "___";
+
+export function generatedHints(
+  subject: Subject,
+  { sheet, solvedSheet }: Pick<Level, "sheet" | "solvedSheet">,
+): GeneratedHints {
+  const reader = readerOf(subject);
+  const all = partDifferences(reader.dialect, sheet, solvedSheet);
+  const parts = all.filter((it) => !isOfNewTable(it, all));
+  const requests = stepDifferences(reader, sheet, solvedSheet).flatMap((request) => {
+    const lines = request.steps.flatMap((it) => blankStep(it, request) ?? []);
+    const label = requestLabel(subject, request);
+    return lines.length === 0
+      ? []
+      : { ...request, request: { id: request.diagram.id, label }, lines };
+  });
+  const settings = parts
+    .flatMap(blankSetting)
+    .map((text): ChangeLine => ({ state: "changed", text }));
+  const needed = [
+    ...parts.flatMap((it) => neededPart(it, parts) ?? []),
+    ...requests.map(({ diagram, state, request: { label } }) => {
+      if (!diagram.isJob) return `A change to “${label}”`;
+      if (state === "new") return label;
+      return `${state === "removed" ? "No more need for" : "A change to"} ${label.replace("The", "the")}`;
+    }),
+  ];
+  return {
+    parts: [...new Set(needed)],
+    steps: [
+      ...(settings.length > 0 ? [{ lines: settings }] : []),
+      ...requests.map(({ request, lines }) => ({ request, lines })),
+    ],
+  };
+}
+
+function neededPart(part: PartDifference, all: readonly PartDifference[]): string | undefined {
+  if (part.kind === "policy") return "A change to the timeouts and retries of every call";
+  if (part.kind === "setting") {
+    const isNew = all.some((it) => it.kind === "box" && it.box.name === part.box.name);
+    return isNew ? undefined : `A change to ${part.box.name} itself`;
+  }
+  if (part.isRemoved) return part.kind === "box" ? `No more need for ${part.box.name}` : undefined;
+  if (part.kind === "box")
+    return `A new box (${KINDS[part.box.kind].name}), such as ${part.box.name}`;
+  return part.kind === "key" ? `${KEY_NAMES[part.key.kind]} in ${part.table}` : partText(part);
+}
+
+function blankSetting(part: PartDifference): string[] {
+  if (part.kind === "setting") {
+    const otherwise = part.isRemoved ? ", or leave that to kata" : "";
+    return [`${part.box.name}: ${SETTING_NAMES[part.setting]} ${BLANK}${otherwise}`];
+  }
+  if (part.isRemoved) return [];
+  if (part.kind === "key") return [`${KEY_NAMES[part.key.kind]} on ${BLANK} in ${part.table}`];
+  if (part.kind !== "policy") return [];
+  return [`Set timeouts and retries: ${POLICY_ATTRIBUTES[part.name as PolicyName].ask} ${BLANK}`];
+}
+
+function blankStep(difference: StepDifference, request: RequestDifference): ChangeLine | undefined {
+  const { state, action, was } = difference;
+  const caller = action.place.at.from;
+  if (state === "removed") return { state, caller, text: actionText(action) };
+  const { added, dropped } = changedDetails(difference);
+  // "Without a lock" and the like only say what a new step does anyway.
+  const clauses = added
+    .filter(({ clause }) => was || action.own?.part.attributes.get(clause.attribute) !== "none")
+    .map((it) => blankClause(it, difference));
+  if (was === undefined) {
+    const text = [actionText(action, BLANK, verbToPick(action)), ...clauses].join(" ");
+    return { state, caller, text, position: positionOf(difference, request) };
+  }
+  const changes = [
+    was.own?.verb !== action.own?.verb && `change its verb to ${BLANK}`,
+    hasNewTarget(difference) && `change its target to ${BLANK}`,
+    was.place.at.from !== caller && `move it to the box ${BLANK}`,
+    state === "moved" &&
+      `move it, so that it comes ${difference.previous ? "after" : "before"} ${BLANK}`,
+    ...dropped.map(({ text }) => `remove “${text}”`),
+    clauses.join(" "),
+  ].filter(Boolean);
+  const text = `${actionName(was)}: ${changes.join(", ")}`;
+  return changes.length === 0 ? undefined : { state, caller: was.place.at.from, text };
+}
+
+/** A database's menu has no plain `write`. */
+function verbToPick({ own, place }: Action): string | undefined {
+  const caller = findBox(readBoard(place.text), place.at.from);
+  const target = tableTargets(place, caller).find(({ box }) => box.name === place.at.to);
+  if (own?.verb !== "write" || target?.verbs.includes("write") !== false) return own?.verb;
+  return own.where.length > 0 ? "update" : "insert or update";
+}
+
+/** A clause as the editor's button or slot names it. */
+function blankClause(detail: Detail, { action: { own } }: StepDifference): string {
+  const { clause } = detail;
+  if (clause.name === clause.attribute) return `${clause.name} ${BLANK} = ${BLANK}`;
+  if (detail !== JOINED && !CLAUSES.includes(clause)) return `+ an answer to “${clause.name}”`;
+  const isComplete = detail === JOINED || (own !== undefined && hasOneOption(clause, own.part));
+  return `+ ${clause.name}${isComplete ? "" : ` ${BLANK}`}`;
+}
