@@ -133,6 +133,7 @@ export {
   diagramNow,
 } from "./sheet/edit/read-board.ts";
 export { editSketch, type Note, type Row, setNote } from "./sheet/edit/sketch.ts";
+export { MAX_LABEL_LENGTH } from "./sheet/edit/sketch.ts";
 export { setDataMeaning } from "./sheet/edit/edit-data-lines.ts";
 export { ownNamesIn } from "./review/verdict/own-names-in.ts";
 export { partitionedDataIn, partitionKeysFor } from "./review/verdict/partition-keys-for.ts";

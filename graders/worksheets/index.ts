@@ -23,3 +23,14 @@ export { mostCommonEdition } from "./most-common-edition.ts";
 export { challengeGuides } from "./challenge-guides.ts";
 export type { Challenge } from "../designs/task/challenge.ts";
 export { withChallengeNote, withoutChallengeNote } from "../designs/sheet/challenge-notes.ts";
+
+export { applyImport } from "./import/apply-import.ts";
+export { importDrawing } from "./import/import-drawing.ts";
+export type { ImportedDrawing, Omission, Refusal } from "./import/imported-drawing.ts";
+export { isWorksheetText } from "./import/is-worksheet-text.ts";
+export {
+  type BoxChoices,
+  type ImportPlan,
+  type PlannedBox,
+  planImport,
+} from "./import/plan-import.ts";

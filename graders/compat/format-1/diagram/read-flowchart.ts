@@ -34,6 +34,11 @@ export function readFlowchart(statements: readonly NumberedLine[]): Diagram {
   return reader.finish();
 }
 
+/** The ID of a subgraph, from the words after `subgraph`. */
+export function groupIdOf(words: string): string {
+  return /^([^\s["]+)\s*(?:\[.*)?$/s.exec(words)?.[1] ?? cleanLabel(words);
+}
+
 class DiagramReader {
   readonly #boxes = new Map<string, Box>();
   readonly #arrows: Arrow[] = [];
@@ -92,7 +97,7 @@ class DiagramReader {
   }
 
   #openGroup(words: string): void {
-    const id = /^([^\s["]+)\s*(?:\[.*)?$/s.exec(words)?.[1] ?? cleanLabel(words);
+    const id = groupIdOf(words);
     this.#openGroups.push(id);
     if (!this.#members.has(id)) this.#members.set(id, new Set());
   }

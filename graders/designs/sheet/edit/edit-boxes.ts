@@ -18,7 +18,7 @@ import { readPositions, writePositions } from "./positions.ts";
 import { type Board, type Diagram, findBox, readBoard } from "./read-board.ts";
 import { editSketch } from "./sketch.ts";
 
-const MAX_NAME_LENGTH = 60;
+export const MAX_NAME_LENGTH = 60;
 
 /** Adds a box to the table, in the first empty row or in a new row. */
 export function addBox(text: string, name: string, kind: BoxKind): string {

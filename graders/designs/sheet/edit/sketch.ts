@@ -26,6 +26,8 @@ export interface Sketch {
   readonly notes: readonly Note[];
 }
 
+export const MAX_LABEL_LENGTH = 40;
+
 /** The HTML comment that stores the sketch, below the table of boxes. */
 const COMMENT = /(?:\r?\n){1,2}<!-- drawn on the whiteboard\r?\n((?:(?!-->|## )[^\n]*\n)*)-->/;
 const ARROW = /^arrow (.+?) -> (.+)$/gm;

@@ -1,0 +1,23 @@
+import { addBox } from "../../designs/sheet/edit/edit-boxes.ts";
+import { editSketch } from "../../designs/sheet/edit/sketch.ts";
+import type { ImportPlan } from "./plan-import.ts";
+
+/** Adds a plan's new boxes, arrows and labels to the sheet. It places no box. */
+export function applyImport(
+  sheet: string,
+  { boxes, arrows }: Pick<ImportPlan, "boxes" | "arrows">,
+): string {
+  let result = sheet;
+  for (const { name, kind, status } of boxes)
+    if (status === "new") result = addBox(result, name, kind);
+  const labeled = arrows.filter(({ label }) => label !== "");
+  return editSketch(result, (sketch) => ({
+    arrows: [...sketch.arrows, ...arrows.filter(({ isNew }) => isNew)],
+    labels: [
+      ...sketch.labels.filter(
+        (old) => !labeled.some((it) => it.from === old.from && it.to === old.to),
+      ),
+      ...labeled.map(({ from, to, label }) => ({ from, to, text: label })),
+    ],
+  }));
+}

@@ -1,0 +1,147 @@
+import { boxKey } from "../../designs/sheet/drawing/box-finder.ts";
+import { guessKind, isNearestKind, kindToOffer } from "../../designs/sheet/drawing/guess-kind.ts";
+import { plainArrowsOf } from "../../designs/sheet/edit/board-contents.ts";
+import { arrowLabelIn } from "../../designs/sheet/edit/edit-arrows.ts";
+import { MAX_NAME_LENGTH, nameProblem } from "../../designs/sheet/edit/edit-boxes.ts";
+import { type Board, readBoard } from "../../designs/sheet/edit/read-board.ts";
+import { MAX_LABEL_LENGTH } from "../../designs/sheet/edit/sketch.ts";
+import type { BoxKind } from "../../designs/task/capacities.ts";
+import { MAX_COUNT } from "../../model/input-limits.ts";
+import type { ImportedArrow, ImportedBox, ImportedDrawing, Omission } from "./imported-drawing.ts";
+
+/** What the user has changed in the preview, by a box's ID. */
+export type BoxChoices = ReadonlyMap<string, { readonly name?: string; readonly kind?: BoxKind }>;
+
+export interface PlannedBox extends ImportedBox {
+  readonly name: string;
+  readonly kind: BoxKind;
+  /** What the kind rests on. `nearest` is the kind that is most like a product for which kata has no figures. */
+  readonly basis: "name" | "nearest" | "shape" | "default" | "choice";
+  /** A box is `repeated` if the user gave it the name of an earlier one, which makes the two one box. */
+  readonly status: "new" | "existing" | "repeated" | "omitted";
+  /** Why the board cannot hold this name. */
+  readonly problem?: string | undefined;
+}
+
+/** An arrow between two boxes, by their names. */
+export interface PlannedArrow extends ImportedArrow {
+  readonly isNew: boolean;
+}
+
+/** What importing a drawing would do to a sheet. */
+export interface ImportPlan {
+  readonly boxes: readonly PlannedBox[];
+  readonly arrows: readonly PlannedArrow[];
+  readonly omissions: readonly Omission[];
+  /** Whether the board would have more boxes than a design may. */
+  readonly isOverfull: boolean;
+}
+
+/** Names the boxes of a drawing, and finds those that the sheet has: only by the same name, never by a similar one. */
+export function planImport(
+  sheet: string,
+  drawing: ImportedDrawing,
+  choices: BoxChoices = new Map(),
+): ImportPlan {
+  const board = readBoard(sheet);
+  const names = distinctNames(drawing.boxes);
+  const boxes: PlannedBox[] = [];
+  for (const [at, box] of drawing.boxes.entries()) {
+    const choice = choices.get(box.id);
+    const name = oneLine(choice?.name ?? names[at] ?? "");
+    const problem = name === "" ? undefined : nameProblem("", "", name);
+    const isNamesake = (other: { name: string }): boolean => boxKey(other.name) === boxKey(name);
+    const existing = board.boxes.find(isNamesake);
+    const known = existing ?? boxes.find((it) => it.status === "new" && isNamesake(it));
+    const own = { ...box, name, ...kindOf(name, box, choice?.kind) };
+    if (name === "" || problem !== undefined) boxes.push({ ...own, status: "omitted", problem });
+    else if (known === undefined) boxes.push({ ...own, status: "new" });
+    else {
+      const status = existing ? "existing" : "repeated";
+      boxes.push({ ...own, name: known.name, kind: known.kind, status });
+    }
+  }
+  const { arrows, omissions } = planArrows(board, boxes, drawing.arrows);
+  const added = boxes.filter(({ status }) => status === "new");
+  return {
+    boxes,
+    arrows,
+    omissions: [...omissions, ...drawing.omissions],
+    isOverfull: board.boxes.length + added.length > MAX_COUNT.designBoxes,
+  };
+}
+
+/** Two shapes with the same text stay two boxes, since joining them would make up paths. */
+function distinctNames(boxes: readonly ImportedBox[]): string[] {
+  const taken = new Set<string>();
+  return boxes.map(({ text }) => {
+    const wanted = nameIn(text);
+    let name = wanted;
+    for (let count = 2; name !== "" && taken.has(boxKey(name)); count += 1)
+      name = `${wanted} ${count}`;
+    taken.add(boxKey(name));
+    return name;
+  });
+}
+
+/** The text without the marks that a name cannot hold. Of a title with details below it, only the title. */
+function nameIn(text: string): string {
+  const [title = "", ...details] = text.split("\n");
+  const hasDetails =
+    text.length > MAX_NAME_LENGTH || details.some((line) => /^\s*[-*•]/.test(line));
+  return oneLine((hasDetails ? title : text).replace(/[|:;,*`#\\]|%%|<!--|-+[>)]/g, " "));
+}
+
+function kindOf(
+  name: string,
+  { shapeKind }: ImportedBox,
+  chosen: BoxKind | undefined,
+): Pick<PlannedBox, "kind" | "basis"> {
+  if (chosen !== undefined) return { kind: chosen, basis: "choice" };
+  const kind = kindToOffer(name);
+  const isTold = guessKind(name) !== undefined;
+  // A cylinder named "Users" is a database, but one named "Redis" is a cache.
+  const isOverruled = shapeKind === "client" || kind === "client" || !isTold;
+  if (shapeKind !== undefined && isOverruled && !(isTold && shapeKind === kind))
+    return { kind: shapeKind, basis: "shape" };
+  if (!isTold) return { kind, basis: "default" };
+  return { kind, basis: isNearestKind(name) ? "nearest" : "name" };
+}
+
+function planArrows(
+  board: Board,
+  boxes: readonly PlannedBox[],
+  drawn: readonly ImportedArrow[],
+): Pick<ImportPlan, "arrows" | "omissions"> {
+  const shown = plainArrowsOf(board);
+  const arrows = new Map<string, PlannedArrow>();
+  const omissions: Omission[] = [];
+  for (const arrow of drawn) {
+    const ends = [arrow.from, arrow.to].map((id) => boxes.find((box) => box.id === id));
+    const [from = "?", to = "?"] = ends.map((box) => box?.name || undefined);
+    const text = `${from} → ${to}`;
+    if (ends.some((box) => box === undefined || box.status === "omitted"))
+      omissions.push({ reason: "unnamed-end", text });
+    else if (from === to) omissions.push({ reason: "loop", text: from });
+    else {
+      // An arrow keeps the label that it has on the board.
+      const before = arrows.get(text)?.label ?? arrowLabelIn(board.sketch, { from, to }) ?? "";
+      const isNew = !shown.some((it) => it.from === from && it.to === to);
+      const words = oneLine(arrow.label);
+      const label = withWords(before, words);
+      const fits = label.length <= MAX_LABEL_LENGTH;
+      if (!fits && words !== "") omissions.push({ reason: "long-label", text: words });
+      arrows.set(text, { from, to, label: fits ? label : before, isNew });
+    }
+  }
+  return { arrows: [...arrows.values()], omissions };
+}
+
+function withWords(label: string, words: string): string {
+  if (words === "" || `, ${label}, `.includes(`, ${words}, `)) return label;
+  return label === "" ? words : `${label}, ${words}`;
+}
+
+function oneLine(text: string): string {
+  return text.replace(/[\s\p{Cc}]+/gu, " ").trim();
+}
