@@ -1,6 +1,7 @@
 import { type RefObject, useEffect, useEffectEvent, useRef } from "react";
 import { useWindowEvent } from "../controls/use-window-event.ts";
 import type { Action } from "../whiteboard/actions/action.ts";
+import { DROPPED_ON_BOARD, isWorksheetFile } from "../whiteboard/import/board-drops.ts";
 import type { Sheet } from "../whiteboard/state/use-sheet.ts";
 import { PAGE } from "./page.ts";
 import { MARKDOWN_FILES } from "./sheet-file.ts";
@@ -18,7 +19,7 @@ export interface FileActions {
   readonly input: RefObject<HTMLInputElement | null>;
 }
 
-/** New, Open and Save. A file that is dropped on the page is opened too. */
+/** New, Open and Save. A worksheet that is dropped on the page is opened too. */
 export function useFileActions(sheet: Sheet): FileActions {
   const isDraftKept = useDraft(sheet);
   const file = useFile(sheet);
@@ -30,14 +31,16 @@ export function useFileActions(sheet: Sheet): FileActions {
   };
 
   useWindowEvent("drop", (event) => {
-    const item = [...(event.dataTransfer?.items ?? [])].find(({ kind }) => kind === "file");
+    const transfer = event.dataTransfer;
+    const item = [...(transfer?.items ?? [])].find(({ kind }) => kind === "file");
     const dropped = item?.getAsFile() ?? undefined;
-    if (dropped === undefined || !CAN_OPEN) return;
+    if (transfer === null || dropped === undefined || !CAN_OPEN) return;
     void Promise.resolve(item?.getAsFileSystemHandle?.())
       .catch(() => undefined)
-      .then((it) =>
-        file.open(dropped, it?.kind === "file" ? (it as FileSystemFileHandle) : undefined),
-      );
+      .then(async (it) => {
+        if (DROPPED_ON_BOARD.has(transfer) && !(await isWorksheetFile(dropped))) return;
+        await file.open(dropped, it?.kind === "file" ? (it as FileSystemFileHandle) : undefined);
+      });
   });
   useWindowEvent("beforeunload", (event) => {
     if (!file.isSaved && !isDraftKept) event.preventDefault();

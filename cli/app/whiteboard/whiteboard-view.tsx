@@ -11,6 +11,7 @@ import { SidePanel } from "./shell/side-panel.tsx";
 import { TopBar } from "./shell/top-bar.tsx";
 import { Guide } from "./guide/guide.tsx";
 import type { OnSubmit } from "./guide/use-submission.ts";
+import { DrawingImport } from "./import/drawing-import.tsx";
 import type { RoundViews } from "./interview/round-views.ts";
 import { RoundContext, type RoundProps, useRound } from "./interview/use-round.ts";
 import { SheetView } from "./sheet/sheet-view.tsx";
@@ -105,7 +106,13 @@ export function WhiteboardView(props: Props): ReactElement {
               <RoundContext value={round}>
                 <KeptViewContext value={keptView}>
                   <ReviewButton value={props.reviewButton}>
-                    <ReactFlowProvider>{content}</ReactFlowProvider>
+                    <ReactFlowProvider>
+                      <DrawingImport
+                        opensWorksheets={isStandalone && page.audience === "candidate"}
+                      >
+                        {content}
+                      </DrawingImport>
+                    </ReactFlowProvider>
                   </ReviewButton>
                 </KeptViewContext>
               </RoundContext>

@@ -6,6 +6,7 @@ import type { ArrowLook } from "../board/arrow-look.ts";
 import { RowName } from "../board/box-face.tsx";
 import { Canvas, type CanvasProps } from "../canvas/canvas.tsx";
 import { type Gestures, ROW_TYPE } from "../canvas/use-gestures.ts";
+import { DrawingImport } from "../import/drawing-import.tsx";
 import { isSameLink, type Link } from "../layout/link.ts";
 import { useWhiteboard } from "../state/whiteboard.ts";
 import { OpenCard } from "./open-card.tsx";
@@ -100,33 +101,37 @@ export function EditableCanvas(
   const Tools = isCompact ? CompactPalette : Palette;
 
   return (
-    <Canvas
-      {...props}
-      boxes={props.boxes.map((box) => ({ ...box, isSelected: box.name === marked }))}
-      arrows={arrows}
-      renderRow={props.renderRow ?? (tool === "select" ? rowButton : undefined)}
-      gestures={gestures}
-      onBoxClick={onBoxClick}
-      onArrowClick={(arrow, isDouble) => {
-        select(undefined);
-        open({ type: isDouble ? "label" : "arrow", arrow });
-      }}
-      onPaneClick={(at) => {
-        // Only an empty note is still open after a click, which says where it goes.
-        if (card?.type === "note") drawing.startNote({ at });
-        // Dropping an arrow on the empty canvas opens quick add and also fires a click, which must not close it.
-        else if (card?.type !== "quick") select(undefined);
-      }}
-    >
-      {(tool === "select" || arrowCard) && <OpenCard drawing={drawing} hasToolbars={!hasEditor} />}
-      <Tools
-        drawing={drawing}
-        tool={tool}
-        onTool={pickTool}
-        prompt={tool === "arrow" ? arrowPrompt : (dropPrompt ?? labelPrompt)}
-      />
-      {props.children}
-    </Canvas>
+    <DrawingImport>
+      <Canvas
+        {...props}
+        boxes={props.boxes.map((box) => ({ ...box, isSelected: box.name === marked }))}
+        arrows={arrows}
+        renderRow={props.renderRow ?? (tool === "select" ? rowButton : undefined)}
+        gestures={gestures}
+        onBoxClick={onBoxClick}
+        onArrowClick={(arrow, isDouble) => {
+          select(undefined);
+          open({ type: isDouble ? "label" : "arrow", arrow });
+        }}
+        onPaneClick={(at) => {
+          // Only an empty note is still open after a click, which says where it goes.
+          if (card?.type === "note") drawing.startNote({ at });
+          // Dropping an arrow on the empty canvas opens quick add and also fires a click, which must not close it.
+          else if (card?.type !== "quick") select(undefined);
+        }}
+      >
+        {(tool === "select" || arrowCard) && (
+          <OpenCard drawing={drawing} hasToolbars={!hasEditor} />
+        )}
+        <Tools
+          drawing={drawing}
+          tool={tool}
+          onTool={pickTool}
+          prompt={tool === "arrow" ? arrowPrompt : (dropPrompt ?? labelPrompt)}
+        />
+        {props.children}
+      </Canvas>
+    </DrawingImport>
   );
 }
 

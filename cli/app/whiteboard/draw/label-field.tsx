@@ -1,10 +1,8 @@
 import { type ReactElement, useState } from "react";
-import { arrowLabelIn, labelArrow } from "../../../../graders/designs/index.ts";
+import { arrowLabelIn, labelArrow, MAX_LABEL_LENGTH } from "../../../../graders/designs/index.ts";
 import { takeFocus } from "../../controls/take-focus.ts";
 import type { Link } from "../layout/link.ts";
 import { useWhiteboard } from "../state/whiteboard.ts";
-
-const MAX_LENGTH = 40;
 
 interface Props {
   readonly arrow: Link;
@@ -28,7 +26,7 @@ export function LabelField({ arrow, firstKey, onClose }: Props): ReactElement {
       aria-label="Label"
       placeholder="Such as gRPC or CDC"
       autoComplete="off"
-      maxLength={MAX_LENGTH}
+      maxLength={MAX_LABEL_LENGTH}
       value={typed}
       onFocus={({ target }) => target.setSelectionRange(firstKey?.length ?? 0, typed.length)}
       onChange={({ target }) => setTyped(target.value)}

@@ -1,4 +1,4 @@
-import type { ReactElement, ReactNode } from "react";
+import { type ReactElement, type ReactNode, use } from "react";
 import { BOX_KINDS, type BoxKind } from "../../../../graders/designs/index.ts";
 import { FAMILY_OF_KIND } from "../../../ui/boxes/box-colors.ts";
 import { Icon } from "../../controls/icon.tsx";
@@ -6,6 +6,7 @@ import { ActionButton } from "../actions/action-button.tsx";
 import { pageActions } from "../actions/page-actions.ts";
 import { DRAGGED_TYPE } from "../canvas/use-gestures.ts";
 import { Dock } from "../frame/dock.tsx";
+import { ImportContext } from "../import/drawing-import.tsx";
 import { KINDS } from "../layout/kinds.ts";
 import { useDispatch } from "../state/use-ui.ts";
 import { useWhiteboard } from "../state/whiteboard.ts";
@@ -39,8 +40,10 @@ export function paletteName(kind: BoxKind): string {
 
 /** The drawing tools and box kinds. Click a kind to add a box beside the selection, or drag it onto the canvas. */
 export function Palette({ drawing, tool, onTool, prompt }: Props): ReactElement {
-  const { ui } = useWhiteboard();
+  const { board, ui } = useWhiteboard();
+  const importDrawing = use(ImportContext);
   const { card, spot } = drawing;
+  const isBlank = board.boxes.length <= 1;
   const showsAll = card?.type === "kinds";
   const kindButton = (kind: BoxKind): ReactElement => (
     <button
@@ -66,18 +69,26 @@ export function Palette({ drawing, tool, onTool, prompt }: Props): ReactElement 
           </>
         )}
       </span>
-      <span>
-        <kbd>D</kbd> adds data to a store
-      </span>
+      {!isBlank && (
+        <span>
+          <kbd>D</kbd> adds data to a store
+        </span>
+      )}
       <span>
         <kbd>A</kbd> draws arrows
       </span>
-      <span>Drop a box on an arrow to insert it</span>
+      <span>
+        {isBlank ? "Or paste from Mermaid or Excalidraw" : "Drop a box on an arrow to insert it"}
+      </span>
     </span>
   );
   const others = (
     <div className="dock-row floats draw-palette wraps" role="group" aria-label="More boxes">
       {BOX_KINDS.filter((kind) => !COMMON.includes(kind)).map(kindButton)}
+      <button type="button" onClick={() => importDrawing?.({ type: "nothing" })}>
+        <Icon name="down" />
+        Import a drawing
+      </button>
     </div>
   );
   return (

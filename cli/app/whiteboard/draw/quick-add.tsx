@@ -1,5 +1,5 @@
 import { useViewportStore } from "@xyflow/react";
-import { type KeyboardEvent, type ReactElement, useId, useMemo, useState } from "react";
+import { type KeyboardEvent, type ReactElement, use, useId, useMemo, useState } from "react";
 import {
   type BoxKind,
   CAPACITIES,
@@ -16,18 +16,20 @@ import { useWindowEvent } from "../../controls/use-window-event.ts";
 import { ArrowLine } from "../board/arrow-line.tsx";
 import { useScreenAreas } from "../canvas/place.ts";
 import { TOP_BAR_PX } from "../canvas/use-fit.ts";
+import { ImportContext } from "../import/drawing-import.tsx";
 import type { Area } from "../layout/area.ts";
 import { BOX } from "../layout/box-size.ts";
 import { placeNear } from "../layout/keep-places.ts";
 import { KINDS } from "../layout/kinds.ts";
 import { useWhiteboard } from "../state/whiteboard.ts";
-import { type Suggestion, suggestionsFor } from "./suggestions.ts";
+import { isSlashInName, type Suggestion, suggestionsFor } from "./suggestions.ts";
 import { isDeadEnd, notePlace, type Spot } from "./place-box.ts";
 import type { Drawing } from "./use-drawing.ts";
 
 /** Sizes in pixels. `room` is the height reserved for the list, so that the card does not move as it changes. */
 const CARD = { width: 270, field: 42, room: 320, edge: 8 };
 const PREVIEW = { from: "", to: "", state: "maybe", isHandOff: false, labels: [] } as const;
+const ICONS = { chain: "arrow", note: "note", more: "more" } as const;
 
 interface Props {
   readonly drawing: Drawing;
@@ -37,11 +39,12 @@ interface Props {
 }
 
 /**
- * A field that adds a connected box, an arrow to an existing box, or a note. Shift omits the arrow, and `/` accepts the
- * suggestion and starts the next box.
+ * A field that adds a connected box, an arrow to an existing box, a chain like `A -> B -> C`, or a note. Shift omits
+ * the arrow, and `/` right after a name accepts the suggestion and starts the next box.
  */
 export function QuickAdd({ drawing, spot, firstKey = "" }: Props): ReactElement {
   const { sheet, board } = useWhiteboard();
+  const importDrawing = use(ImportContext);
   const id = useId();
   const [typed, setTyped] = useState(firstKey);
   const [active, setActive] = useState(0);
@@ -63,7 +66,12 @@ export function QuickAdd({ drawing, spot, firstKey = "" }: Props): ReactElement 
     if (suggestion.type === "new")
       drawing.addBox(suggestion.name, suggestion.kind, { ...spot, from }, true);
     else if (suggestion.type === "more") setListsAll(true);
-    else if (suggestion.type === "note") {
+    else if (suggestion.type === "chain") {
+      drawing.close();
+      // A chain that begins with an arrow goes on from the caller.
+      const start = /^(?:-+>|=+>|→)/.test(name) ? (from ?? "") : "";
+      importDrawing?.({ type: "typed", text: start + name });
+    } else if (suggestion.type === "note") {
       const note = { ...notePlace(sheet.text, spot), text: suggestion.name };
       sheet.edit((text) => setNote(text, board.sketch.notes.length, note));
       drawing.close();
@@ -80,8 +88,10 @@ export function QuickAdd({ drawing, spot, firstKey = "" }: Props): ReactElement 
     setTyped("");
     setActive(0);
   };
-  const onKeyDown = (event: KeyboardEvent): void => {
-    const { key } = event;
+  const onKeyDown = (event: KeyboardEvent<HTMLInputElement>): void => {
+    const { key, currentTarget: field } = event;
+    const isAtEnd = (field.selectionStart ?? typed.length) === typed.length;
+    if (key === "/" && (!isAtEnd || isSlashInName(typed, board.boxes))) return;
     const suggestion = suggestions[active];
     if (key === "Escape" || key === "Tab") drawing.close();
     else if (key === "Enter" && suggestion !== undefined) take(suggestion, event.shiftKey);
@@ -98,13 +108,17 @@ export function QuickAdd({ drawing, spot, firstKey = "" }: Props): ReactElement 
   const labelOf = (suggestion: Suggestion): string => {
     if (suggestion.type === "new") return KINDS[suggestion.kind].name;
     if (suggestion.type === "existing") return spot.from === undefined ? "Select" : "Draw an arrow";
-    return suggestion.type === "note" ? "Note" : "Other kinds…";
+    return { chain: "Boxes", note: "Note", more: "Other kinds…" }[suggestion.type];
   };
+  const isChain = suggestions[0]?.type === "chain";
+  const hint = isChain
+    ? "Enter adds these boxes and arrows."
+    : "Enter adds it. / adds it and goes on.";
 
   return (
     <>
       <svg className="quick-preview" aria-hidden="true">
-        {preview && <ArrowLine look={PREVIEW} points={preview} />}
+        {preview && !isChain && <ArrowLine look={PREVIEW} points={preview} />}
       </svg>
       <div className="quick-add floats" style={{ left: card.x, top: card.y, width: card.width }}>
         <input
@@ -138,15 +152,13 @@ export function QuickAdd({ drawing, spot, firstKey = "" }: Props): ReactElement 
               onMouseDown={(event) => event.preventDefault()}
               onClick={({ shiftKey }) => take(suggestion, shiftKey)}
             >
-              <Icon name={"kind" in suggestion ? suggestion.kind : suggestion.type} />
+              <Icon name={"kind" in suggestion ? suggestion.kind : ICONS[suggestion.type]} />
               <b translate="no">{suggestion.name}</b> <small>{labelOf(suggestion)}</small>
             </button>
           ))}
         </div>
         <p role="status">
-          {suggestions[0]?.type === "note"
-            ? nameProblem("", "", name)
-            : name !== "" && "Enter adds it. / adds it and goes on."}
+          {suggestions[0]?.type === "note" ? nameProblem("", "", name) : name !== "" && hint}
         </p>
       </div>
     </>

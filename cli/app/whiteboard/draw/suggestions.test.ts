@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import type { Box, BoxKind } from "../../../../graders/designs/index.ts";
-import { suggestionsFor } from "./suggestions.ts";
+import { isSlashInName, suggestionsFor } from "./suggestions.ts";
 
 test.each<[string, BoxKind, BoxKind]>([
   ["Billing", "queue", "worker"],
@@ -10,4 +10,15 @@ test.each<[string, BoxKind, BoxKind]>([
   const caller = { kind: callerKind } as Box;
   const [first] = suggestionsFor(name, { boxes: [], caller, listsAllKinds: false });
   expect(first).toEqual({ type: "new", name, kind });
+});
+
+test.each([
+  ["APNs ", true],
+  ["Push (APNs", true],
+  ["Redis Pub", true],
+  ["s3", true],
+  ["Push (APNs)", false],
+  ["Web service", false],
+])("whether a slash after '%s' is part of the name: %s", (typed, isPart) => {
+  expect(isSlashInName(typed, [{ name: "S3/CloudFront" } as Box])).toBe(isPart);
 });

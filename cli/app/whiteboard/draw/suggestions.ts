@@ -8,10 +8,10 @@ import {
 } from "../../../../graders/designs/index.ts";
 import { KINDS } from "../layout/kinds.ts";
 
-/** A suggestion in quick add's list. `more` expands the list to all kinds of box. */
+/** A suggestion in quick add's list. `more` expands the list to all kinds of box, and `chain` is `A -> B -> C`. */
 export type Suggestion =
   | { readonly type: "new" | "existing"; readonly name: string; readonly kind: BoxKind }
-  | { readonly type: "note" | "more"; readonly name: string };
+  | { readonly type: "note" | "more" | "chain"; readonly name: string };
 
 /** Product names for autocompletion. They rank below the names of the box kinds. */
 const PRODUCTS =
@@ -21,6 +21,7 @@ const COMPLETIONS = [
   ...PRODUCTS.split(" ").map((name) => ({ name, kind: kindToOffer(name) })),
 ];
 const SERVICE = /service|server|\bapi\b/i;
+const ARROW = /[-=]>|→/;
 const MAX_EXISTING = 3;
 const MIN_LETTERS = 2;
 
@@ -48,6 +49,7 @@ export function suggestionsFor(
   named.sort((a, b) => a.name.length - b.name.length);
   const mentioned = boxes.filter((box) => box.name.toLowerCase().includes(` ${typed}`));
   const note: Suggestion = { type: "note", name };
+  if (ARROW.test(name)) return [{ type: "chain", name }, note];
   const existing = named.slice(0, MAX_EXISTING).map(asExisting);
   if (nameProblem("", "", name) !== undefined) return [...existing, note];
 
@@ -76,4 +78,15 @@ export function suggestionsFor(
     note,
     ...(listsAllKinds ? others : [{ type: "more", name: "" } as const]),
   ];
+}
+
+/** Whether a slash after this text belongs to it, as in "APNs / FCM", "Push (APNs/FCM)", "Pub/sub" or a box's name. */
+export function isSlashInName(typed: string, boxes: readonly Box[]): boolean {
+  const lastWord = typed.split(" ").at(-1) ?? "";
+  const begins = (start: string, { name }: { name: string }): boolean =>
+    name.toLowerCase().startsWith(`${start.toLowerCase()}/`);
+  return (
+    /\S\s+$|\([^)]*$/.test(typed) ||
+    [...boxes, ...COMPLETIONS].some((known) => begins(typed, known) || begins(lastWord, known))
+  );
 }

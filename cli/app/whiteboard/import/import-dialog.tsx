@@ -1,0 +1,89 @@
+import { type ReactNode, useEffect, useEffectEvent, useState } from "react";
+import {
+  importDrawing,
+  type ImportedDrawing,
+  type ImportPlan,
+  planImport,
+  type Refusal,
+} from "../../../../graders/worksheets/index.ts";
+import { Dialog } from "../../controls/dialog.tsx";
+import { skipBlankEstimates } from "../scope/skip-blank-estimates.ts";
+import { useDispatch } from "../state/use-ui.ts";
+import { useWhiteboard } from "../state/whiteboard.ts";
+import { textOfFile } from "./board-drops.ts";
+import type { DrawingInput } from "./drawing-input.ts";
+import { ImportForm } from "./import-form.tsx";
+import { ImportPreview } from "./import-preview.tsx";
+import { type FileRefusal, REFUSALS } from "./import-words.ts";
+import { withDrawing } from "./with-drawing.ts";
+
+type Reading = ImportedDrawing | Refusal | FileRefusal;
+
+interface Props {
+  readonly input: DrawingInput;
+  readonly onInput: (input: DrawingInput) => void;
+  readonly onClose: () => void;
+}
+
+/** Previews a drawing, or says why the board cannot take it. What the user typed needs a preview only if it leaves a doubt. */
+export function ImportDialog({ input, onInput, onClose }: Props): ReactNode {
+  const { editedSheet: sheet, board, subject, ui } = useWhiteboard();
+  const dispatch = useDispatch();
+  const [reading, setReading] = useState<Reading>();
+  const add = (plan: ImportPlan): void => {
+    const isFirst = subject !== undefined && board.boxes.every(({ kind }) => kind === "client");
+    sheet.edit((text) =>
+      withDrawing(isFirst ? skipBlankEstimates(text, subject.system) : text, plan),
+    );
+    if (ui.stage === "scope" || ui.view === "sheet") dispatch.showStage("draw");
+    if (input.type !== "typed") dispatch.fitBoxes();
+    onClose();
+  };
+  const onRead = useEffectEvent((read: Reading): void => {
+    const plan = input.type === "typed" && "boxes" in read && planImport(sheet.text, read);
+    if (plan && isClear(plan)) add(plan);
+    else setReading(read);
+  });
+  useEffect(() => {
+    let isCurrent = true;
+    if (input.type !== "nothing") void read(input).then((result) => isCurrent && onRead(result));
+    return () => void (isCurrent = false);
+  }, [input]);
+
+  if (reading === undefined && input.type !== "nothing") return undefined;
+  if (reading !== undefined && "boxes" in reading)
+    return (
+      <Dialog title="Add this drawing?" onClose={onClose}>
+        <ImportPreview drawing={reading} onAdd={add} onCancel={onClose} />
+      </Dialog>
+    );
+  return (
+    <Dialog title={reading ? "Nothing was added" : "Import a drawing"} onClose={onClose}>
+      <ImportForm reason={reading && REFUSALS[reading.refused]} onInput={onInput} />
+    </Dialog>
+  );
+}
+
+async function read(input: Exclude<DrawingInput, { type: "nothing" }>): Promise<Reading> {
+  if (input.type !== "files") return importDrawing(input.text);
+  const [file, second] = input.files;
+  if (second !== undefined) return { refused: "several-files" };
+  try {
+    if (file === undefined) return { refused: "unreadable-file" };
+    const text = await textOfFile(file);
+    const reading = text === undefined ? ({ refused: "too-large" } as const) : importDrawing(text);
+    // An image that a drawing tool exported has a reason of its own.
+    const isImage = file.type.startsWith("image/") && !/excalidraw|mxfile/.test(text ?? "");
+    return isImage ? { refused: "image" } : reading;
+  } catch (error) {
+    // A folder, or a file that has been moved.
+    if (error instanceof DOMException) return { refused: "unreadable-file" };
+    throw error;
+  }
+}
+
+function isClear({ boxes, omissions, isOverfull }: ImportPlan): boolean {
+  const isSettled = ({ status, basis }: ImportPlan["boxes"][number]): boolean =>
+    status === "existing" || (status === "new" && basis === "name");
+  return !isOverfull && omissions.length === 0 && boxes.every(isSettled);
+}

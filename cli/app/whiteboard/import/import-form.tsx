@@ -1,0 +1,59 @@
+import { type ReactElement, useRef, useState } from "react";
+import { Button } from "../../../ui/parts/button.tsx";
+import { type DrawingInput, pastedInput } from "./drawing-input.ts";
+
+interface Props {
+  /** Why the last input was refused. */
+  readonly reason: string | undefined;
+  readonly onInput: (input: DrawingInput) => void;
+}
+
+/** What the board can take, with a field and a file picker for those who cannot paste or drop on the board. */
+export function ImportForm({ reason, onInput }: Props): ReactElement {
+  const [text, setText] = useState("");
+  const picker = useRef<HTMLInputElement>(null);
+  return (
+    <div className="drawing-import">
+      {reason && <p role="alert">{reason}</p>}
+      <h3>The board can take</h3>
+      <ul>
+        <li>a Mermaid flowchart or sequence diagram, also in Markdown</li>
+        <li>shapes copied in Excalidraw, or an .excalidraw file</li>
+        <li>
+          lines like <code>{"Client -> API -> Postgres"}</code>
+        </li>
+      </ul>
+      <textarea
+        aria-label="Your drawing"
+        placeholder="Paste it here"
+        rows={3}
+        spellCheck={false}
+        value={text}
+        onChange={({ target }) => setText(target.value)}
+        onPaste={(event) => {
+          const input = text === "" ? pastedInput(event.clipboardData) : undefined;
+          if (input === undefined) return;
+          event.preventDefault();
+          event.stopPropagation();
+          onInput(input);
+        }}
+      />
+      <input
+        ref={picker}
+        type="file"
+        hidden
+        onChange={({ target }) => onInput({ type: "files", files: [...(target.files ?? [])] })}
+      />
+      <div className="button-row">
+        <Button onClick={() => picker.current?.click()}>Choose a file</Button>
+        <Button
+          variant="primary"
+          disabled={text.trim() === ""}
+          onClick={() => onInput({ type: "pasted", text })}
+        >
+          Preview
+        </Button>
+      </div>
+    </div>
+  );
+}

@@ -1,0 +1,89 @@
+import { MAX_LABEL_LENGTH } from "../../../../graders/designs/index.ts";
+import { MAX_COUNT } from "../../../../graders/model/index.ts";
+import type {
+  ImportPlan,
+  Omission,
+  PlannedBox,
+  Refusal,
+} from "../../../../graders/worksheets/index.ts";
+
+export interface FileRefusal {
+  readonly refused: "several-files" | "unreadable-file";
+}
+
+export const REFUSALS: Readonly<Record<(Refusal | FileRefusal)["refused"], string>> = {
+  "no-drawing": "This is not a drawing that kata can read.",
+  "no-boxes": "kata found no box in this drawing. A box is a shape with a name or an arrow.",
+  "too-large": `This is too large. A board holds at most ${MAX_COUNT.designBoxes} boxes, so copy only a part.`,
+  image: "kata cannot read boxes and arrows from an image.",
+  worksheet: "This is a whole worksheet. Open it as a file, or copy just one of its diagrams.",
+  "draw.io": "kata cannot read draw.io drawings.",
+  plantuml: "kata cannot read PlantUML.",
+  "other-diagram": "This Mermaid diagram is neither a flowchart nor a sequence diagram.",
+  "broken-excalidraw": "This Excalidraw data is cut off or damaged, or it is a library.",
+  "packed-excalidraw": "kata cannot unpack this file. Open it in Excalidraw, and copy its shapes.",
+  "several-files": "The board takes one file at a time.",
+  "unreadable-file": "The browser could not read this file.",
+};
+
+const OMISSIONS: Readonly<Record<Omission["reason"], string>> = {
+  "unread-line": "Lines that kata cannot read",
+  "loose-arrow": "Arrows that are not attached to a shape at both ends",
+  "arrow-to-group": "Arrows that end on a group instead of a box",
+  "unnamed-end": "Arrows of boxes that are left out",
+  loop: "Arrows from a box to itself",
+  reply: "Replies, which need no arrow",
+  "long-label": `Labels beyond an arrow's ${MAX_LABEL_LENGTH} characters`,
+  group: "Groups and frames, but not the boxes in them",
+  "loose-text": "Text that names no box",
+  decoration: "Shapes, lines and images without a name or an arrow",
+  "other-diagram": "Diagrams of other types",
+  "message-order": "The order of the messages, with notes and blocks. Add the steps in Trace.",
+};
+const MAX_LISTED = 8;
+const MAX_PART_LENGTH = 50;
+
+/** A line for each reason, with the first few parts that it applies to. */
+export function omissionLines(omissions: readonly Omission[]): { why: string; parts: string }[] {
+  return Object.entries(OMISSIONS).flatMap(([reason, why]) => {
+    const own = omissions.filter((omission) => omission.reason === reason);
+    if (own.length === 0) return [];
+    const listed = own.filter(({ text }) => text !== "").slice(0, MAX_LISTED);
+    const parts = listed.map(({ text }) =>
+      text.length > MAX_PART_LENGTH ? `${text.slice(0, MAX_PART_LENGTH)}…` : text,
+    );
+    if (listed.length > 0 && listed.length < own.length) parts.push("…");
+    const count = reason === "message-order" ? "" : ` (${own.length})`;
+    return [{ why: why + count, parts: parts.join("; ") }];
+  });
+}
+
+export function summaryOf({ boxes, arrows }: ImportPlan): string {
+  const boxCount = boxes.filter(({ status }) => status === "new").length;
+  const arrowCount = arrows.filter(({ isNew }) => isNew).length;
+  if (boxCount + arrowCount === 0) return "This adds no box and no arrow.";
+  return `This adds ${boxCount} ${boxCount === 1 ? "box" : "boxes"} and ${arrowCount} ${arrowCount === 1 ? "arrow" : "arrows"}, and no steps. Clear a name to leave its box out.`;
+}
+
+/** What the preview says below a box, and whether the user should look at it. */
+export function remarkOn(
+  { status, basis, problem, text }: PlannedBox,
+  neighbor: string | undefined,
+): { words: string; isDoubt: boolean } {
+  if (status === "existing") return { words: "Already on the board.", isDoubt: false };
+  if (status === "repeated") return { words: "The same box as above.", isDoubt: false };
+  if (problem !== undefined) return { words: `Left out. ${problem}`, isDoubt: true };
+  if (status === "omitted" && text !== "") return { words: "Left out.", isDoubt: false };
+  if (status === "omitted") {
+    const place = neighbor === undefined ? "" : `, joined to ${neighbor}`;
+    return { words: `A shape without text${place}. Name it to add it.`, isDoubt: true };
+  }
+  const words = {
+    default: "The name does not tell the kind. Please check it.",
+    shape: "The kind comes from its shape, not its name.",
+    nearest: "kata has no such kind. This is the nearest.",
+    name: "",
+    choice: "",
+  }[basis];
+  return { words, isDoubt: words !== "" };
+}
