@@ -9,6 +9,7 @@ import {
   setClause,
   type StepPlace,
 } from "../../../../graders/designs/index.ts";
+import { focusAtEnd } from "../../controls/take-focus.ts";
 import { Chip, Entry, Option } from "./choices.tsx";
 import { Picker } from "./picker.tsx";
 
@@ -107,8 +108,8 @@ export function ClauseList({
   return (
     <Picker title="Add a clause" onClose={onClose}>
       <input
+        ref={focusAtEnd}
         type="text"
-        data-first
         aria-label="Filter the clauses"
         placeholder="Type to filter"
         autoComplete="off"

@@ -1,5 +1,6 @@
 import { type ComponentProps, type ReactElement, type ReactNode, useMemo } from "react";
 import { readBoard } from "../../../../graders/designs/index.ts";
+import type { BoxLook } from "../board/box-look.ts";
 import type { CanvasProps } from "../canvas/canvas.tsx";
 import { EditableCanvas } from "../draw/editable-canvas.tsx";
 import { ColumnFrame, PALETTE_PX } from "../frame/column-frame.tsx";
@@ -32,7 +33,15 @@ export function EditorFrame(props: Props): ReactElement {
       <EditorTray before={graded} diagram={diagram} focus={editor.focus} marks={marks} />
     </WhiteboardContext>
   );
-  const looks = editor && diagram ? editorLooks(edited, graded, diagram, editor.focus) : canvas;
+  const own = editor && diagram && editorLooks(edited, graded, diagram, editor.focus);
+  // The loads hold until something changes.
+  const gaugeOf = (box: string): BoxLook["gauge"] =>
+    edited.sheet.text === graded.sheet.text
+      ? canvas.boxes.find(({ name }) => name === box)?.gauge
+      : undefined;
+  const looks = own
+    ? { ...own, boxes: own.boxes.map((it) => ({ ...it, gauge: gaugeOf(it.name) })) }
+    : canvas;
   return (
     <ColumnFrame {...frame} {...(tray && { tray, trayLabel: "Editor" })}>
       <WhiteboardContext value={edited}>

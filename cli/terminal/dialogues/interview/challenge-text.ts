@@ -14,7 +14,7 @@ import { withoutControls } from "../../../../graders/model/index.ts";
 
 const CHANGES = `To change your design, type a line like one of these. <request> is an ID above.
   3: with a timeout of 1s              say what step 3 does
-  3: ?                                 list what step 3 can say
+  3: clauses                           list what step 3 can say
   after 3: API -> DB: read notes       add a step (or: before 3)
   remove 3, or move 3 to 2             remove or move a step
   <request> 3: ...                     outside a challenge, or for another request

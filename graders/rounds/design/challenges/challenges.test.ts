@@ -97,7 +97,7 @@ test("a line with a doubt changes nothing, and leads to the clauses, whose optio
   const refusal = (await remarksOn("row lock")).join();
   expect(refusal).toMatch(/“row lock”.*Two writes at once/);
   expect(refusal).not.toContain("with a lock");
-  expect((await remarksOn("?")).join()).toContain("Two writes at once");
+  expect((await remarksOn("clauses")).join()).toContain("Two writes at once");
   expect((await remarksOn("transaction")).join()).toContain("in its own transaction");
   const options = await remarksOn("Two writes at once");
   const offer = options.find((it) => it.startsWith(`${start}with a lock`))!;

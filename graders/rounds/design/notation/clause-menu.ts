@@ -11,10 +11,10 @@ export function clauseNames(place: LinePlace): string | undefined {
   return `To see a clause's options, type "${lineStart(place)}" and its name: ${names.join("; ")}.`;
 }
 
-/** The options of the clause that has exactly this name, as lines to type. `?` lists the names. */
+/** The options of the clause that has exactly this name, as lines to type. "clauses" lists the names. */
 export function namedClauseOptions(typed: string, place: LinePlace): string | undefined {
   const [part, wanted] = [partAt(place), typed.trim().toLowerCase()];
-  if (wanted === "?") return clauseNames(place);
+  if (wanted === "clauses") return clauseNames(place);
   const clause = part && clausesFor(part).find(({ name }) => name.toLowerCase() === wanted);
   const options = part && clause ? optionsOf(clause, part, place) : [];
   // "Only on a miss" is also the clause's own phrase.
