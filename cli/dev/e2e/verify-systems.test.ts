@@ -9,6 +9,7 @@ import {
 } from "../../../graders/designs/task/read-definition-file.ts";
 import { outlineOf } from "../../../graders/designs/walk-through/outline.ts";
 import { PACKAGE_ROOT } from "../../../graders/files/package-root.ts";
+import { taughtSystem } from "../../../graders/study/plan/design-plan/design-syllabus.ts";
 import { SAMPLED_SYSTEMS } from "../../../graders/fixtures/sampled-systems.ts";
 import { FORMATS } from "../../../graders/worksheets/verify-definition.ts";
 
@@ -30,6 +31,14 @@ test("at least 30 systems have no findings, 12 wrong worksheets each, and 135 le
   );
   const others = [...stdout.matchAll(NOT_A_LEVEL)].map(([, slug]) => slug!);
   expect(stages.length - others.length).toBe(135);
+  for (const [slug, file] of findSystems(PACKAGE_ROOT)) {
+    const ids = outlineOf(readWalkThroughFile(file) ?? "").map(({ id }) => id);
+    const planned = taughtSystem(slug)!.stages;
+    expect(planned, slug).toEqual(ids.map((id, at) => planned[at] && id));
+    expect(planned.filter((id) => id === null).length).toBe(
+      others.filter((it) => it === slug).length,
+    );
+  }
   expect(others.filter((slug) => MAIN_SYSTEMS.includes(slug)).length).toBeLessThanOrEqual(3);
 }, 1_800_000);
 

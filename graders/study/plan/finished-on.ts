@@ -2,20 +2,22 @@ import { instantOf } from "../../model/instant.ts";
 import { type CalendarDate, dateOf } from "../calendar-date.ts";
 import { type Achievements, completesStep, finishedMock } from "./is-done.ts";
 import type { PlanItem } from "./plan-item.ts";
+import { completingEvent } from "./walk-through-levels.ts";
 
 /** When a long item was first finished, where the records say so. A design ends where a later walk-through begins. */
 export function finishedOn(
-  { kind, slug }: PlanItem,
+  item: PlanItem,
   { records, walkThroughs }: Achievements,
   isBeginner = false,
 ): CalendarDate | undefined {
+  const { kind, slug } = item;
   const opened = walkThroughs.filter((it) => it.system === slug && it.kind === "opened");
   const times: Partial<Record<PlanItem["kind"], string | undefined>> = {
     kata: records.of(slug).solvedAt,
     round: records.of(slug).mocks.find((it) => it.format === "design" && completesStep(it))?.at,
     mock: kind === "mock" ? finishedMock(slug, records)?.at : undefined,
     worksheet: isBeginner ? undefined : opened[0]?.at,
-    "walk-through": opened.find((it) => "stage" in it && it.stage === null)?.at,
+    "walk-through": completingEvent(item, walkThroughs, isBeginner)?.at,
   };
   const at = instantOf(times[kind]);
   return at && dateOf(at);

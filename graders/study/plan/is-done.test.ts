@@ -2,6 +2,7 @@ import { describe, expect, test } from "vitest";
 import { MAX_NEW_PER_DAY } from "../cards/plan-cards.ts";
 import { type Achievements, GOALS, isDone } from "./is-done.ts";
 import type { PlanItem } from "./plan-item.ts";
+import { levelsOf } from "./walk-through-levels.ts";
 
 const DAY = "2027-01-04";
 const at = new Date(2027, 0, 4, 12);
@@ -20,10 +21,15 @@ function isDoneAfter(item: object, work: Work, edition = 3): boolean {
     walkThroughs: (work.walked ?? []).map((event) => ({ system: slug, ...event })),
     drills: work.drills ?? [],
   };
-  return isDone(item as PlanItem, achieved as unknown as Achievements, { edition } as never);
+  return isDone(
+    item as PlanItem,
+    achieved as unknown as Achievements,
+    { edition, isBeginner: work.isBeginner } as never,
+  );
 }
 
 interface Work {
+  isBeginner?: boolean;
   kata?: object;
   mocks?: object[];
   milestones?: string[];
@@ -144,4 +150,15 @@ test.each([1, 2])("in a plan of edition %i, a worksheet is done at 40 points", (
       edition,
     );
   expect([isDoneAt(39), isDoneAt(40)]).toEqual([false, true]);
+});
+
+test("a beginner's levels are done once they are solved, and not by opening the ending", () => {
+  const solved = levelsOf("uber").map(({ id }) => ({ kind: "solved", stage: id }));
+  const isDoneWith = (walked: object[], step?: number): boolean =>
+    isDoneAfter({ kind: "walk-through", slug: "uber", step }, { walked, isBeginner: true });
+  const { number } = levelsOf("uber")[0]!;
+  expect(isDoneWith([...solved.slice(1), ENDING])).toBe(false);
+  expect(isDoneWith([...solved.slice(1), ENDING], number)).toBe(false);
+  expect(isDoneWith(solved.slice(0, 1), number)).toBe(true);
+  expect(isDoneWith(solved)).toBe(true);
 });

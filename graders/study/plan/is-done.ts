@@ -12,6 +12,7 @@ import { CORE } from "../syllabus/most-asked.ts";
 import type { PlanItem } from "./plan-item.ts";
 import type { RatedCard } from "./rated-cards.ts";
 import { curriculumOf, type SavedPlan } from "./saved-plan.ts";
+import { completingEvent } from "./walk-through-levels.ts";
 
 /** Below the pass mark, so that an honest first try lets the plan move on. */
 const WORKSHEET_POINTS = 40;
@@ -39,6 +40,8 @@ export const GOALS: Readonly<Record<PlanItem["kind"], string>> = {
 /** A beginner designs a system after its walk-through. */
 export const BEGINNER_GOALS: typeof GOALS = {
   ...GOALS,
+  "walk-through":
+    "See what breaks, and fix it on the board. A level is done once it is solved, with or without help.",
   worksheet:
     "Rebuild from memory what you fixed in the levels. Draw it, trace its requests, and work through the challenges in Review. If you get stuck, choose “I don’t know”.",
 };
@@ -66,10 +69,11 @@ export function completesStep(round: MockEnd): boolean {
 }
 
 export function isDone(
-  { kind, slug, step, minutes }: PlanItem,
+  item: PlanItem,
   { records, milestones, rated, topicCards, sheets, walkThroughs, drills }: Achievements,
   plan: Pick<SavedPlan, "edition" | "isBeginner">,
 ): boolean {
+  const { kind, slug, step, minutes } = item;
   const { isDrawn = false, holdsUp = false, points = 0 } = sheets.get(slug) ?? {};
   const walked = walkThroughs.filter(({ system }) => system === slug);
   switch (kind) {
@@ -98,7 +102,7 @@ export function isDone(
           : points >= WORKSHEET_POINTS)
       );
     case "walk-through":
-      return walked.some((it) => it.kind === "opened" && it.stage === null);
+      return completingEvent(item, walked, plan.isBeginner) !== undefined;
     case "drills": {
       const answered = drills.filter(({ at }) => dateOf(at) === slug);
       return isFull(answered, minutes);

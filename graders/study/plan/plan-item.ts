@@ -44,7 +44,7 @@ export interface PlanItem {
   readonly isLeftOut?: boolean;
   /** Set only for a user who writes Python. `waived`: it is an extra for that reason. */
   readonly typeScriptOnly?: "waived" | "noted";
-  /** The level of a system to pass. For the cards of a lesson, which visit to that lesson this is. */
+  /** The level of a system to pass, or the stage of a walk-through to solve. For the cards of a lesson, which visit to that lesson this is. */
   readonly step?: number;
 }
 

@@ -5,7 +5,9 @@ import type { DrillScope } from "../drills/drill-scope.ts";
 import { MAX_DRILL_MINUTES } from "./design-plan/daily-drills.ts";
 import { ownLevel } from "./own-level.ts";
 import { itemKey } from "./plan-item.ts";
+import type { PlanStep } from "./plan-standing.ts";
 import { readOwnCourse } from "./read-own-course.ts";
+import { levelsOf } from "./walk-through-levels.ts";
 
 /** A system that the user has skipped is not held back. */
 export async function readDrillScope(ctx: Context): Promise<DrillScope> {
@@ -18,9 +20,18 @@ export async function readDrillScope(ctx: Context): Promise<DrillScope> {
     met,
     heldBack: new Set(coming.map(({ slug }) => slug).filter((slug) => !met.has(slug))),
     ...(isBeginner && {
-      taught: new Set(steps.filter((it) => it.state === "done" || it.isSkipped).map(itemKey)),
+      taught: taughtBy(steps),
     }),
     level: ownLevel(findWorkspace(ctx.cwd), records),
     minutes: drills?.minutes ?? MAX_DRILL_MINUTES,
   };
+}
+
+/** The keys of the steps that are behind the user. A system's last level stands for its whole walk-through. */
+function taughtBy(steps: readonly PlanStep[]): Set<string> {
+  const keyOf = (item: PlanStep): string =>
+    item.kind === "walk-through" && item.step === levelsOf(item.slug).at(-1)?.number
+      ? `walk-through ${item.slug}`
+      : itemKey(item);
+  return new Set(steps.filter((it) => it.state === "done" || it.isSkipped).map(keyOf));
 }

@@ -74,7 +74,7 @@ function isDate(value: unknown): boolean {
 function isDaySteps(value: unknown): boolean {
   const { required, optional } = (value ?? {}) as Record<string, unknown>;
   const isKey = (key: unknown): boolean =>
-    typeof key === "string" && /^[a-z-]+ [a-z\d-]+(\/[a-z\d-]+)?$/.test(key);
+    typeof key === "string" && /^[a-z-]+ [a-z\d-]+(\/[a-z\d-]+| \d+)?$/.test(key);
   return [required, optional].every((keys) => Array.isArray(keys) && keys.every(isKey));
 }
 

@@ -7,6 +7,7 @@ import { systemName } from "./design-plan/design-syllabus.ts";
 import { findSection, lessonNames, readLesson } from "./lesson.ts";
 import { type PlanItem, STEP_MINUTES } from "./plan-item.ts";
 import { technologyNames, technologyReading } from "./technology-page.ts";
+import { levelsOf } from "./walk-through-levels.ts";
 
 /** What decides how a step is named and opened. */
 export interface StepSources {
@@ -17,7 +18,10 @@ export interface StepSources {
   readonly isBeginner?: boolean | undefined;
 }
 
-const BEGINNER_WALK_THROUGH_MINUTES = 40;
+/** A level has some 750 words to read, a prediction, a fix to build, and often a second try. */
+const LEVEL_MINUTES = 15;
+/** A page's minutes are for a reader who knows the field. A beginner stops at its terms, sums and figures. */
+const BEGINNER_READING_FACTOR = 1.5;
 
 /** A cache of the package's own pages, by slug. Reading them is most of the cost of a plan. */
 const readingItems = new Map<string, PlanItem | undefined>();
@@ -27,7 +31,7 @@ export function stepItem(
   key: string,
   { index, stateOf, level, isBeginner }: StepSources,
 ): PlanItem | undefined {
-  const [kind, slug = ""] = key.split(" ");
+  const [kind, slug = "", number] = key.split(" ");
   const kata = index.find((it) => it.slug === slug);
   // `kata open` takes a shared name for the kata's.
   const board = `kata open ${kata === undefined ? "" : "designs/"}${slug}`;
@@ -37,9 +41,12 @@ export function stepItem(
     texts: Pick<PlanItem, "title" | "command" | "board">,
   ): PlanItem => ({ kind: own, slug, minutes: STEP_MINUTES[own], ...texts });
   switch (kind) {
-    case "lesson":
+    case "lesson": {
       if (!readingItems.has(slug)) readingItems.set(slug, lessonItem(slug) ?? technologyItem(slug));
-      return readingItems.get(slug);
+      const item = readingItems.get(slug);
+      if (item === undefined || !isBeginner) return item;
+      return { ...item, minutes: Math.round(BEGINNER_READING_FACTOR * item.minutes) };
+    }
     case "kata":
       return (
         kata && {
@@ -65,13 +72,14 @@ export function stepItem(
         board,
       });
     case "walk-through":
+      if (number !== undefined) return levelItem(slug, Number(number));
       return designItem(kind, {
         title: `Walk through our design of ${name}`,
         command: `kata worksheet walk-through ${slug}`,
         board: `kata open ${slug}/answer`,
         ...(isBeginner && {
           title: `Fix ${name}, level by level`,
-          minutes: BEGINNER_WALK_THROUGH_MINUTES,
+          minutes: LEVEL_MINUTES * levelsOf(slug).length,
         }),
       });
     case "round":
@@ -90,6 +98,21 @@ export function stepItem(
 export function kataCommand(slug: string, state: KataRecord["state"]): string {
   if (state === "gave-up") return `kata start ${slug} --again`;
   return state === "tried" ? `kata watch ${slug}` : `kata start ${slug}`;
+}
+
+function levelItem(slug: string, stage: number): PlanItem | undefined {
+  const levels = levelsOf(slug);
+  const at = levels.findIndex(({ number }) => number === stage);
+  if (at < 0) return undefined;
+  return {
+    kind: "walk-through",
+    slug,
+    step: stage,
+    title: `Fix ${systemName(slug)}, level ${at + 1} of ${levels.length}`,
+    minutes: LEVEL_MINUTES,
+    command: `kata worksheet walk-through ${slug} --stage ${stage} --fix`,
+    board: `kata open ${slug}/answer`,
+  };
 }
 
 function mockItem(slug: string, index: StepSources["index"]): PlanItem | undefined {

@@ -25,8 +25,11 @@ export function withDesigns(days: readonly PlanDay[]): PlanDay[] {
 }
 
 function describe(steps: readonly string[], isLast: boolean, isBeginner: boolean): Description {
-  const slugsOf = (kind: string): string[] =>
-    steps.flatMap((step) => (step.startsWith(`${kind} `) ? [step.slice(kind.length + 1)] : []));
+  const slugsOf = (kind: string): string[] => [
+    ...new Set(
+      steps.filter((step) => step.startsWith(`${kind} `)).map((step) => step.split(" ")[1] ?? ""),
+    ),
+  ];
   const [guided, timed, walked] = [slugsOf("worksheet"), slugsOf("round"), slugsOf("walk-through")];
   const namesOf = (slugs: readonly string[]): string => slugs.map(systemName).join(" and ");
   const topicsOf = (slugs: readonly string[]): string[] =>

@@ -10,6 +10,8 @@ export interface TaughtSystem {
   /** Completes the words "Design …". */
   readonly name: string;
   readonly topics: readonly string[];
+  /** The ID of each stage of its walk-through, or null for a stage that is no level. Computing them takes seconds. */
+  readonly stages: readonly (string | null)[];
   /** The most needed first. */
   readonly lessons: readonly string[];
   /** Further lessons that a beginner needs for the challenges that no level teaches. */

@@ -8,6 +8,7 @@ import { isTaught } from "../../drills/drill-scope.ts";
 import { listEstimates } from "../../drills/estimates/pose-estimate.ts";
 import { listFlaws } from "../../drills/flaws/list-flaws.ts";
 import { stepItem } from "../step-item.ts";
+import { levelSteps } from "../walk-through-levels.ts";
 import { DESIGN_SYLLABUS } from "./design-syllabus.ts";
 import { scheduleBeginner } from "./schedule-beginner.ts";
 import type { ScheduleRequest } from "./schedule-designs.ts";
@@ -39,7 +40,7 @@ for (const slug of DESIGN_SYLLABUS.mostAsked) {
   const lessons = ["numbers", "apis", "databases", "partitioning", "replication"];
   for (const { stage, lesson, skill } of (await openSystem(PACKAGE_ROOT, slug)).design!.challenges!)
     if (stage === undefined) lessons.push(lesson ? LESSONS[lesson].chapter : SKILLS[skill].lesson);
-  teachers.set(slug, [`walk-through ${slug}`, ...lessons.map((name) => `lesson ${name}`)]);
+  teachers.set(slug, [...levelSteps(slug), ...lessons.map((name) => `lesson ${name}`)]);
 }
 
 const PLANS = [7, 14, 112].flatMap((length) =>
@@ -60,16 +61,19 @@ test.each(PLANS)("no required step tests what was not taught: %o", ({ length, ..
     if (kind !== "worksheet" && kind !== "round") continue;
     expect(steps.slice(0, at), step).toEqual(expect.arrayContaining(teachers.get(slug)!));
     if (kind === "worksheet")
-      expect([1, 2], step).toContain(dayOf(step) - dayOf(`walk-through ${slug}`));
+      expect([1, 2], step).toContain(dayOf(step) - dayOf(levelSteps(slug).at(-1)!));
   }
-  for (const day of days.filter((it) => it.length > 1))
-    expect(day.reduce((sum, step) => sum + minutesOf(step), 0)).toBeLessThan(choices.minutes);
+  for (const day of days) {
+    const total = day.reduce((sum, step) => sum + minutesOf(step), 0);
+    expect(total + Number(day.length > 1)).toBeLessThanOrEqual(choices.minutes);
+  }
 });
 
-test("levels come on the first day, the blank board on the second, and a mock interview on the last", () => {
+test("levels come on the first day, the blank board on the third, and a mock interview on the last", () => {
   const days = schedule(14);
-  expect(days[0]).toContain("walk-through url-shortener");
-  expect(days[1]).toContain("worksheet url-shortener");
+  expect(days[0]!.map(minutesOf)).toEqual([17, 17, 17, 15, 15]);
+  expect(days[0]).toContain("walk-through url-shortener 1");
+  expect(days[2]).toContain("worksheet url-shortener");
   expect(days[13]).toEqual([expect.stringMatching(/^round /)]);
 });
 
@@ -80,8 +84,8 @@ test("planning again keeps the blank board off the day of its levels", () => {
   expect(days[1]).toContain("worksheet url-shortener");
 });
 
-test("the first day's drills ask only about that day's lessons and levels", () => {
-  const taught = new Set(schedule(14)[0]);
+test("the first drills ask only about the first lessons and levels", () => {
+  const taught = new Set([...schedule(14)[0]!, "walk-through url-shortener"]);
   const flaws = listFlaws(PACKAGE_ROOT).filter((it) => isTaught(it, { taught }));
   expect(new Set(flaws.map((it) => it.system))).toEqual(new Set(["url-shortener"]));
   expect(flaws.filter((it) => it.skill !== "caching" && it.skill !== "partitioning")).toEqual([]);

@@ -1,5 +1,6 @@
 import { WEEK_DAYS } from "../../calendar-date.ts";
 import type { DaySteps } from "../saved-plan.ts";
+import { levelSteps } from "../walk-through-levels.ts";
 import { addRepeatedRound } from "./coding-rounds.ts";
 import { MIN_DRILL_MINUTES } from "./daily-drills.ts";
 import { DESIGN_SYLLABUS, katasIn, type TaughtSystem, taughtSystem } from "./design-syllabus.ts";
@@ -17,11 +18,13 @@ export function scheduleBeginner(request: ScheduleRequest): readonly DaySteps[] 
   const { today, minutes, hasCodingRound, language, isOpen } = request;
   const table = new Timetable(request);
   const { length } = table.days;
-  // The last day of a longer plan is for a mock interview.
-  const end = length < WEEK_DAYS ? length : length - 1;
+  const designed = [...request.designed];
+  // The last day of a longer plan is for a mock interview, unless the first design needs that day.
+  const endNow = (): number => (length < WEEK_DAYS || designed.length === 0 ? length : length - 1);
 
-  /** Puts steps in order on the first days with room. Returns the last of those days, or `end` if time ran out. */
+  /** Puts steps in order on the first days with room. Returns the last of those days, or a later one if time ran out. */
   const place = (steps: readonly string[], firstDay: number): number => {
+    const end = endNow();
     let day = firstDay;
     for (const step of steps.filter(isOpen)) {
       day = Math.max(day, table.dayOf(step));
@@ -31,7 +34,6 @@ export function scheduleBeginner(request: ScheduleRequest): readonly DaySteps[] 
     }
     return day;
   };
-  const designed = [...request.designed];
   /** A mock interview on the latest system that was designed before this day. */
   const mockOn = (day: number): string[] =>
     designed
@@ -42,18 +44,23 @@ export function scheduleBeginner(request: ScheduleRequest): readonly DaySteps[] 
 
   let [lessonDay, levelsDay] = [today, today];
   for (const system of systemsToLearn(request)) {
-    const levels = `walk-through ${system.slug}`;
+    // A stored plan may have all levels as one step, which is finished or skipped.
+    const whole = `walk-through ${system.slug}`;
+    const levels = isOpen(whole) ? levelSteps(system.slug) : [];
     const { before, after } = lessonsAround(system, table, request);
-    lessonDay = place([levels], Math.max(levelsDay, place(before, lessonDay)));
-    const readyDay = Math.max(place(after, lessonDay), table.dayOf(levels) + 1);
+    lessonDay = place(levels, Math.max(levelsDay, place(before, lessonDay)));
+    const lastLevelDay = Math.max(
+      ...[whole, ...levelSteps(system.slug)].map((it) => table.dayOf(it)),
+    );
+    const readyDay = Math.max(place(after, lessonDay), lastLevelDay + 1);
     const designDay = place([`worksheet ${system.slug}`], readyDay);
-    if (designDay >= end) break;
+    if (designDay >= endNow()) break;
     levelsDay = minutes < MINUTES_FOR_TWO_SYSTEMS ? designDay : lessonDay;
 
     const kata = `kata ${katasIn(language, system).at(-1)}`;
     designed.push(system.slug);
     const practice = designed.length % SYSTEMS_PER_MOCK === 0 ? mockOn(designDay) : [];
-    if (hasCodingRound) practice.push(kata);
+    if (hasCodingRound && request.minutesOf(kata) <= minutes) practice.push(kata);
     if (practice.length > 0) levelsDay = place(practice, designDay);
     for (const step of [kata, `lesson technologies/${system.technology}`].filter(isOpen))
       table.offer(designDay, step);

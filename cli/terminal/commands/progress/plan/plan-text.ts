@@ -193,7 +193,7 @@ function itemName({
       : `lesson on ${slug}`,
     worksheet: `design of ${slug}`,
     sketch: "first drawing",
-    "walk-through": `walk-through of ${slug}`,
+    "walk-through": step === undefined ? `walk-through of ${slug}` : `stage ${step} of ${slug}`,
     drills: "drills",
     mock: `mock ${slug.replace("/", " interview on ")}`,
     round: `mock interview on ${slug}`,
