@@ -53,8 +53,10 @@ test("no click is lost silently while a question is open", () => {
   click("write urls in DB", "Close");
   screen.getByText(/^kata added no step/);
   click("write urls in DB", box("Kafka"));
-  expect(saved()).toContain("API->>DB: write urls\n  API->>Kafka: send\n");
-  screen.getByText(/kata took its first way, from API to DB/);
+  expect(saved()).not.toContain("write urls");
+  screen.getByText(/^kata added no step for “Who writes urls\?”/);
+  click("Next request");
+  screen.getByText(/^kata added no step for “.* Kafka\?”/);
 });
 
 test("a step takes another caller, and a store can relay", () => {
@@ -123,11 +125,11 @@ test("a request's task has the figure of each assumption that it names, even a c
 });
 
 test.each(["Next request", /^Follow a link/, "Draw", "Edit as text"])(
-  "leaving an open question by %s takes its first way",
+  "leaving an open question by %s adds no step",
   (exit) => {
     const saved = openTrace();
     click("write urls in DB", exit);
-    expect(saved().match(/\w+->>DB: write urls/g)).toEqual(["API->>DB: write urls"]);
+    expect(saved()).not.toContain("write urls");
     expect(screen.queryByText("Who writes urls?")).toBeNull();
   },
 );

@@ -54,7 +54,7 @@ function Tracing({ diagram }: { readonly diagram: Diagram }): ReactElement {
   // One card is open at a time.
   const panel = asked === undefined ? openPanel : undefined;
   const showPanel = (next: Panel | undefined): void => {
-    if (asked !== undefined) tracer.leave();
+    if (asked !== undefined) tracer.cancel();
     setPanel(next);
   };
   const dismiss = (): void => {
@@ -85,7 +85,7 @@ function Tracing({ diagram }: { readonly diagram: Diagram }): ReactElement {
       onBoxClick={(box) => click({ box })}
       onBoxHover={(box) => tracer.hover(box === undefined ? undefined : { box })}
       onArrowClick={({ from, to }) => dispatch.openEditor({ kind: "arrow", from, to }, diagram.id)}
-      onPaneClick={isChoosing ? tracer.leave : dismiss}
+      onPaneClick={dismiss}
     >
       <RequestDock
         diagram={diagram}

@@ -1,4 +1,4 @@
-import { useEffect, useEffectEvent, useLayoutEffect, useRef, useState } from "react";
+import { useState } from "react";
 import {
   type Board,
   type Click,
@@ -19,7 +19,7 @@ import { useDispatch } from "../state/use-ui.ts";
 import { useWhiteboard } from "../state/whiteboard.ts";
 import { dialectOf } from "../text/dialect.ts";
 import { callerKey } from "../steps/listed-steps.ts";
-import { assumptionOf, noticeOf } from "./way-words.ts";
+import { noticeOf, unansweredOf } from "./way-words.ts";
 
 /** The interaction in progress. It is reset when a step is added or removed. */
 interface Gesture {
@@ -27,18 +27,16 @@ interface Gesture {
   readonly from?: string | undefined;
   /** A click that opened a question: which route the user means, or which data a store holds. */
   readonly asked?: Click | undefined;
-  /** Whether the open question is about the route. */
-  readonly isChoosing?: boolean;
+  /** Set while the open question is about the route: the notice for leaving it open. */
+  readonly unanswered?: string | undefined;
   /** The index of the candidate route that the pointer hovers over. */
   readonly pointed?: number | undefined;
   readonly notice?: string | undefined;
-  /** A click that waits until the step before it is on the sheet. */
-  readonly queued?: Click | undefined;
 }
 
-const UNANSWERED = "kata added no step, since you closed its question.";
-
 export interface Tracer extends Gesture {
+  /** Whether the open question is about the route. */
+  readonly isChoosing: boolean;
   /** The candidate routes for the click in `asked`, or else for the hovered target. */
   readonly ways: readonly Way[];
   /** While the user picks a route: a route from each other server. Most of these need a new arrow. */
@@ -50,8 +48,6 @@ export interface Tracer extends Gesture {
   readonly choose: (way: Way) => void;
   /** Starts the next step at the store that was written last. */
   readonly relay: () => void;
-  /** Closes the open question. A question about the route defaults to its first option. */
-  readonly leave: () => void;
   /** Ends the gesture, and adds no step. */
   readonly cancel: () => void;
 }
@@ -66,29 +62,15 @@ export function useTracer(diagram: Diagram): Tracer {
   const count = diagram.steps.length;
   const moment = [diagram.id, count];
   const isCurrent = stored?.moment.join() === moment.join();
-  if (stored !== undefined && !isCurrent) setStored(undefined);
+  if (stored !== undefined && !isCurrent)
+    setStored(stored.unanswered === undefined ? undefined : { moment, notice: stored.unanswered });
   const gesture: Gesture = isCurrent ? stored : {};
-  const { from, asked, queued, isChoosing } = gesture;
+  const { from, asked, unanswered } = gesture;
+  const isChoosing = unanswered !== undefined;
   const place: TracePlace = { board, diagram, count, from };
 
   const shown = asked ?? hovered;
   const ways = shown === undefined ? [] : findWays(place, shown);
-
-  // If the user moves to another step, request or stage without picking a route, use the first route.
-  const assumed = isChoosing ? ways[0] : undefined;
-  const onLeave = useRef<() => void>(undefined);
-  useLayoutEffect(() => () => onLeave.current?.(), [diagram.id, count]);
-  useLayoutEffect(() => {
-    onLeave.current =
-      assumed &&
-      (() => {
-        // Add the steps only if the text is unchanged. After an undo, the question no longer applies.
-        const change = keepingPlaces((text) => takeWay(text, place, assumed, dialect));
-        sheet.edit((text) => (text === sheet.text ? change(text) : text));
-        // Request the incidents again, because this edit cancels the request that opening Review made.
-        dispatch.playIncidents();
-      });
-  });
 
   const confirmCaller = ({ steps }: Way): void => {
     const last = steps.at(-1);
@@ -96,7 +78,6 @@ export function useTracer(diagram: Diagram): Tracer {
   };
   const take = (way: Way, more: Gesture = {}): void => {
     hover(undefined);
-    onLeave.current = undefined;
     if (way.steps.length === 0) return setStored({ moment, from: way.boxes[0]?.name, ...more });
     const changed = takeWay(sheet.text, place, way, dialect);
     const now = diagramNow(changed, diagram);
@@ -108,7 +89,8 @@ export function useTracer(diagram: Diagram): Tracer {
   };
   /** Handles a click. `earlier` is a notice about the previous click that must still be shown. */
   const follow = (clicked: Click, earlier?: string): void => {
-    const [way, ...others] = findWays(place, clicked);
+    const found = findWays(place, clicked);
+    const [way, ...others] = found;
     const isEmpty = rowsIn(board, clicked.box, dialect).length === 0;
     const needsRow = clicked.access === undefined && asksForData(board, clicked.box, isEmpty, way);
     const [previous, only] = [diagram.steps[count - 1], way?.steps[0]];
@@ -125,17 +107,20 @@ export function useTracer(diagram: Diagram): Tracer {
     else if (way !== undefined && others.length === 0 && !needsRow)
       take(way, { notice: [earlier, noticeOf(way)].join(" ").trim() || undefined });
     else if (way !== undefined || needsRow)
-      setStored({ moment, from, asked: clicked, isChoosing: !needsRow, notice: earlier });
+      setStored({
+        moment,
+        from,
+        asked: clicked,
+        unanswered: needsRow ? undefined : unansweredOf(clicked, found),
+        notice: earlier,
+      });
     else setStored({ moment, from, notice: "First click the box at which this starts." });
   };
-  // A click elsewhere while a route question is open takes the first route, and shows a notice.
+  // A click elsewhere drops an open question about the route, and says so.
   const click = (clicked: Click): void => {
-    if (assumed === undefined) follow(clicked);
-    else if (JSON.stringify(clicked) !== JSON.stringify(asked))
-      take(assumed, { queued: clicked, notice: assumptionOf(assumed) });
+    if (unanswered === undefined || JSON.stringify(clicked) !== JSON.stringify(asked))
+      follow(clicked, unanswered);
   };
-  const followQueued = useEffectEvent(() => queued && follow(queued, gesture.notice));
-  useEffect(() => followQueued(), [queued]);
 
   const relay = (): void => {
     const store = writeToRelay(place)?.to.name;
@@ -146,11 +131,11 @@ export function useTracer(diagram: Diagram): Tracer {
     setStored({ moment, from: store, notice });
   };
   const cancel = (): void => {
-    onLeave.current = undefined;
-    setStored(asked && { moment, from, notice: isChoosing ? UNANSWERED : undefined });
+    setStored(asked && { moment, from, notice: unanswered });
   };
   return {
     ...gesture,
+    isChoosing,
     ways,
     otherWays: asked && isChoosing ? findOtherWays(place, asked, ways) : [],
     hover,
@@ -161,7 +146,6 @@ export function useTracer(diagram: Diagram): Tracer {
       take(way);
     },
     relay,
-    leave: () => (assumed ? take(assumed, { notice: assumptionOf(assumed) }) : cancel()),
     cancel,
   };
 }

@@ -61,12 +61,9 @@ function timeOf(way: Way, ways: readonly Way[], { isJob }: Diagram): string {
   return isJob || way.boxes[0]?.kind === "worker" ? "" : "before the reply";
 }
 
-/** The notice that kata picked the first route, because the user skipped the question. */
-export function assumptionOf({ boxes, steps }: Way): string {
-  const last = steps.at(-1);
-  if (last === undefined)
-    return `You left the question open, so kata started at ${boxes[0]?.name}.`;
-  return `You left the question open, so kata took its first way, from ${last.from} to ${last.to}.`;
+/** The notice that a click came to nothing, because the user did not pick a route. */
+export function unansweredOf(click: Click, ways: readonly Way[]): string {
+  return `kata added no step for “${questionOf(click, ways)}”, since you left that question open.`;
 }
 
 /** The notice about what kata inferred for a route, such as a cache miss or a missing arrow. */
