@@ -20,6 +20,7 @@ const PATHS = {
   queue: "M2 7h20v10H2zM8 7v10M13 7v10M18 7v10",
   bus: "M2 12h20M6 12V5M18 12V5M12 12v7M4 5h4M16 5h4M10 19h4",
   external: "M7 19a5 5 0 0 1-1-10a6 6 0 0 1 12 1a4.5 4.5 0 0 1 0 9z",
+  tidy: "M3 9h6v6H3zM15 3h6v6h-6zM15 15h6v6h-6zM9 12h3M15 6h-3v12h3",
   today: "M4 6h16v14H4zM4 10h16M8 3v4M16 3v4M9 15l2 2 4-4",
   lessons: "M12 6c-2-2-6-2-9-1v14c3-1 7-1 9 1c2-2 6-2 9-1V5c-3-1-7-1-9 1v14",
   katas: "M8 7l-5 5 5 5M16 7l5 5-5 5M13.5 5l-3 14",

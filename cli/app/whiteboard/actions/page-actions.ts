@@ -1,4 +1,5 @@
-import { readPositions, writePositions } from "../../../../graders/designs/index.ts";
+import { readPositions } from "../../../../graders/designs/index.ts";
+import { tidiedUp } from "../layout/tidy-up.ts";
 import type { Dispatch } from "../state/use-ui.ts";
 import type { Whiteboard } from "../state/whiteboard.ts";
 import type { Action } from "./action.ts";
@@ -11,7 +12,7 @@ export function pageActions(
   dispatch: Dispatch,
 ): Record<Name, Action> {
   const toggleRun = ui.isRunning ? dispatch.stopRunning : dispatch.startRunning;
-  const tidyUp = (): void => sheet.edit((text) => writePositions(text, new Map()));
+  const tidyUp = (): void => sheet.edit(tidiedUp);
   return {
     undo: {
       label: "Undo",

@@ -94,7 +94,6 @@ export function useFit(
     if (!isShared) kept.current = undefined;
     keep(kept.current?.view);
     if (isTidy) fit(false);
-    else if (isCompact) fit(true);
     else if (lost.length > 0 && !isRemoval) fit(true, shown);
   };
   const isReady = flow.viewportInitialized;

@@ -13,7 +13,6 @@ import { OpenCard } from "./open-card.tsx";
 import { CompactPalette, Palette, paletteName, type Tool } from "./palette.tsx";
 import { withInserted } from "./place-box.ts";
 import { tableOf } from "./row-table.ts";
-import { untangled } from "./untangle.ts";
 import { useDrawKeys } from "./use-draw-keys.ts";
 import { type Drawing, useDrawing } from "./use-drawing.ts";
 
@@ -29,12 +28,9 @@ export function EditableCanvas(
   const drawing = useDrawing(hasEditor);
   const { card, open, select } = drawing;
   const [tool, setTool] = useState<Tool>("select");
-  const textBeforeTool = useRef("");
   const arrowCard = card !== undefined && "arrow" in card ? card : undefined;
   const [over, setOver] = useState<Link>();
   const pickTool = (next: Tool): void => {
-    if (tool === "select") textBeforeTool.current = sheet.text;
-    else if (next === "select") sheet.edit((text) => untangled(textBeforeTool.current, text));
     setTool(next);
     select(undefined);
   };
@@ -104,7 +100,11 @@ export function EditableCanvas(
     <DrawingImport>
       <Canvas
         {...props}
-        boxes={props.boxes.map((box) => ({ ...box, isSelected: box.name === marked }))}
+        boxes={props.boxes.map((box) => ({
+          ...box,
+          isSelected: box.name === marked,
+          isNew: box.isNew === true || box.name === drawing.newest,
+        }))}
         arrows={arrows}
         renderRow={props.renderRow ?? (tool === "select" ? rowButton : undefined)}
         gestures={gestures}

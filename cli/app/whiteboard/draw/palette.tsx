@@ -40,7 +40,9 @@ export function paletteName(kind: BoxKind): string {
 
 /** The drawing tools and box kinds. Click a kind to add a box beside the selection, or drag it onto the canvas. */
 export function Palette({ drawing, tool, onTool, prompt }: Props): ReactElement {
-  const { board, ui } = useWhiteboard();
+  const whiteboard = useWhiteboard();
+  const { board, ui } = whiteboard;
+  const { tidyUp } = pageActions(whiteboard, useDispatch());
   const importDrawing = use(ImportContext);
   const { card, spot } = drawing;
   const isBlank = board.boxes.length <= 1;
@@ -121,6 +123,11 @@ export function Palette({ drawing, tool, onTool, prompt }: Props): ReactElement 
       >
         <Icon name="plus" />
         More
+      </button>
+      <hr />
+      <button type="button" aria-disabled={tidyUp.perform === undefined} onClick={tidyUp.perform}>
+        <Icon name="tidy" />
+        {tidyUp.label}
       </button>
     </Dock>
   );

@@ -1,18 +1,62 @@
+import fc from "fast-check";
 import { expect, test } from "vitest";
 import {
   addArrow,
   addBox,
-  isArranged,
+  BOX_KINDS,
+  editSketch,
+  plainArrowsOf,
   readBoard,
-  renameBox,
   setNote,
+  TYPED,
   writePositions,
 } from "../../../../graders/designs/index.ts";
+import { shortenerSheet } from "../../../../graders/fixtures/round-sheets.ts";
 import { crossingsIn } from "../fixtures/redraw.ts";
-import { overlaps } from "../layout/area.ts";
-import { boxesIn, placeBox } from "../layout/keep-places.ts";
+import { contains, grown, overlaps } from "../layout/area.ts";
+import { drawArrows } from "../layout/arrows/draw-arrows.ts";
+import { boxesIn, keepingPlaces, positionsIn } from "../layout/keep-places.ts";
 import { noteArea } from "../layout/note-size.ts";
-import { untangled } from "./untangle.ts";
+import { CROWDED } from "../layout/push-apart.ts";
+import { roomFor } from "../layout/room.ts";
+import { tidiedUp } from "../layout/tidy-up.ts";
+import { withNewBox } from "./place-box.ts";
+
+const addition = fc.record({
+  way: fc.constantFrom("alone", "after", "into", "dropped", "change"),
+  kind: fc.constantFrom(...BOX_KINDS),
+  word: fc.constantFrom("A", "Service with a very long name"),
+  pick: fc.nat(99),
+  at: fc.record({ x: fc.nat(900), y: fc.nat(400) }),
+});
+
+test("however a box is added, no other box moves and none is crowded", () => {
+  const property = fc.property(fc.array(addition, { minLength: 4, maxLength: 10 }), (additions) => {
+    let text = shortenerSheet({});
+    for (const [count, { way, kind, word, pick, at }] of additions.entries()) {
+      const board = readBoard(text);
+      const name = `${word} ${count}`;
+      const from = board.boxes[pick % board.boxes.length]!.name;
+      const into = plainArrowsOf(board)[pick % plainArrowsOf(board).length];
+      const spot = { alone: {}, after: { from }, into: { into }, dropped: { at }, change: {} }[way];
+      const rows = ["users", "orders", "payments"].map((row) => ({ box: name, name: row }));
+      const change = (it: string): string =>
+        editSketch(addArrow(addBox(it, name, kind), { from, to: name }), (old) => ({
+          rows: [...old.rows, ...rows],
+        }));
+      const before = positionsIn(text);
+      text =
+        way === "change"
+          ? keepingPlaces(change)(text)
+          : withNewBox(text, { name, kind }, spot, TYPED);
+      expect(new Map([...positionsIn(text)].filter(([box]) => box !== name))).toEqual(before);
+    }
+    const boxes = boxesIn(text);
+    for (const box of boxes)
+      expect(boxes.filter((it) => overlaps(grown(box, CROWDED), it))).toEqual([box]);
+  });
+  fc.assert(property, { numRuns: 25, seed: 20270104 });
+});
 
 const PLACES = new Map([
   ["West", { x: 0, y: 300 }],
@@ -21,29 +65,45 @@ const PLACES = new Map([
   ["South", { x: 600, y: 600 }],
 ]);
 const BOXES = [...PLACES.keys()].reduce(
-  (text, name) => addBox(text, name, "service"),
+  (text, name) => addBox(text, name, name === "South" ? "sql" : "service"),
   "## Boxes\n",
 );
-const BEFORE = addArrow(writePositions(BOXES, PLACES), { from: "West", to: "East" });
-const CROSSED = addArrow(BEFORE, { from: "North", to: "South" });
+const CROSSED = [
+  { from: "West", to: "East" },
+  { from: "North", to: "South" },
+].reduce((text, arrow) => addArrow(text, arrow), writePositions(BOXES, PLACES));
 
-test("only an edit that adds a crossing lays the board out again, and no note ends up under a box", () => {
+test("a box goes into an arrow that has room, and a new worker beside the database", () => {
+  const into = { from: "West", to: "East" };
+  const queue = positionsIn(withNewBox(CROSSED, { name: "Q", kind: "queue" }, { into }, TYPED));
+  expect(queue.get("Q")?.y).toBe(300);
+  const job = positionsIn(withNewBox(CROSSED, { name: "Job", kind: "worker" }, {}, TYPED));
+  expect(job.get("Job")?.y).toBe(600);
+  expect(Math.abs(job.get("Job")!.x - 600)).toBeLessThan(260);
+});
+
+test("a box that outgrows its place gives way, and its neighbors stay", () => {
+  const rows = Array.from({ length: 40 }, (_, at) => ({ box: "South", name: `table${at}` }));
+  const places = positionsIn(keepingPlaces((it) => editSketch(it, () => ({ rows })))(CROSSED));
+  expect(places.get("South")).not.toEqual(PLACES.get("South"));
+  expect(new Map(places).set("South", PLACES.get("South")!)).toEqual(PLACES);
+});
+
+test("tidying up removes a crossing, and no note ends up under a box", () => {
   expect(crossingsIn(CROSSED)).toBe(1);
-  const result = untangled(BEFORE, setNote(CROSSED, 0, { x: 0, y: 0, text: "mostly reads" }));
+  const result = tidiedUp(setNote(CROSSED, 0, { x: 0, y: 0, text: "mostly reads" }));
   expect(crossingsIn(result)).toBe(0);
   const note = noteArea(readBoard(result).sketch.notes[0]!);
   expect(boxesIn(result).filter((box) => overlaps(box, note))).toEqual([]);
-  expect(untangled(CROSSED, CROSSED)).toBe(CROSSED);
 });
 
-test("a board stays as the user or an older release arranged it, until it is tidied up", () => {
-  const moved = renameBox(
-    placeBox(CROSSED, "East", ({ x, y }) => ({ x: x + 12, y })),
-    "West",
-    "API",
-  );
-  for (const text of [moved, CROSSED.replace("0 0 *automatic*\n", "")]) {
-    expect(untangled(BEFORE, text)).toBe(text);
-    expect(isArranged(writePositions(text, new Map()))).toBe(false);
-  }
-});
+test.for(["sends the driver's position every four seconds ".repeat(3), "x".repeat(120)])(
+  "a long label stays whole and on the board (%#)",
+  (caption) => {
+    const boxes = boxesIn(shortenerSheet({}));
+    const arrows = [{ from: "Client", to: "Web", caption, lines: [], isFaint: false }];
+    const [drawn] = drawArrows({ boxes, arrows, room: roomFor(boxes) }).values();
+    expect(contains(roomFor(boxes), drawn!.caption!)).toBe(true);
+    expect(drawn!.caption!.lines.join("").replaceAll(" ", "")).toBe(caption.replaceAll(" ", ""));
+  },
+);

@@ -24,7 +24,6 @@ import {
   withNewArrow,
   withNewBox,
 } from "./place-box.ts";
-import { untangled } from "./untangle.ts";
 
 /** The open popover, of which there is at most one. `name`, `rows` and `details` edit the selected box. */
 export type Card =
@@ -45,6 +44,8 @@ export interface Drawing {
   /** Where the next new box goes: into the selected arrow, or after a box. */
   readonly spot: Spot;
   readonly dialect: Dialect;
+  /** The box that was added last, under its present name. */
+  readonly newest: string | undefined;
   /** Applies an edit as one undo step, and keeps all boxes in place. */
   readonly edit: (change: (text: string) => string) => void;
   readonly select: (box: string | undefined) => void;
@@ -52,7 +53,7 @@ export interface Drawing {
   readonly addBox: (name: string, kind: BoxKind, spot: Spot, isNamed: boolean) => void;
   /** Adds an arrow, and selects the box where it ends. */
   readonly connect: (arrow: Link) => void;
-  /** Adds and selects an arrow, so that typing labels it. No box moves away from under the pointer. */
+  /** Adds and selects an arrow, so that typing labels it. */
   readonly drawArrow: (arrow: Link) => void;
   readonly startNote: (spot: Spot) => void;
 }
@@ -71,6 +72,7 @@ export function useDrawing(hasEditor: boolean): Drawing {
   };
   // The caller of the store or provider that was just connected. The next new box gets its arrow from there.
   const [callerId, setCallerId] = useState<string>();
+  const [newestId, setNewestId] = useState<string>();
   const dialect = dialectOf(subject?.task);
   if (opened && !isCurrent(opened, whiteboard)) setOpened(undefined);
   // The editor's arrow is selected like one with a card, so that the keys for arrows work.
@@ -96,6 +98,7 @@ export function useDrawing(hasEditor: boolean): Drawing {
         ? { into: card.arrow }
         : { from: caller?.name ?? ui.box ?? only?.name },
     dialect,
+    newest: board.boxes.find(({ name }) => sheet.boxIds.get(name) === newestId)?.name,
     edit,
     select(box) {
       if (box === undefined) dispatch.deselectBox();
@@ -109,15 +112,16 @@ export function useDrawing(hasEditor: boolean): Drawing {
       const isFirst = subject !== undefined && board.boxes.every((box) => box.kind === "client");
       sheet.edit((text) => {
         const begun = isFirst ? skipBlankEstimates(text, subject.system) : text;
-        return untangled(text, withNewBox(begun, { name, kind }, spot, dialect));
+        return withNewBox(begun, { name, kind }, spot, dialect);
       });
+      setNewestId(sheet.latestBoxIds().get(name));
       arriveAt(name, kind, spot.from ?? spot.into?.from);
       if (!isNamed) setCard({ type: "name", isNew: true });
       else if (CAPACITIES[kind].role === "store") setCard({ type: "rows" });
       else setCard(hasEditor ? { type: "details" } : undefined);
     },
     connect(arrow) {
-      sheet.edit((text) => untangled(text, withNewArrow(text, arrow)));
+      sheet.edit((text) => withNewArrow(text, arrow));
       arriveAt(arrow.to, findBox(board, arrow.to)?.kind, arrow.from);
       setCard(undefined);
     },

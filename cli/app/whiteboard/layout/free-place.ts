@@ -1,14 +1,24 @@
-import type { BoxKind, Point } from "../../../../graders/designs/index.ts";
-import { type Area, grown, overlaps } from "./area.ts";
-import { BOX, type PlacedBox, boxAt, placeAt } from "./box-size.ts";
+import { type BoxKind, CAPACITIES, type Point } from "../../../../graders/designs/index.ts";
+import { type Area, boundsOf, contains, grown, overlaps } from "./area.ts";
+import { BOX, type BoxContents, type PlacedBox, boxAt, placeAt } from "./box-size.ts";
 import { KINDS } from "./kinds.ts";
 import { LANE, MIN_GAP } from "./lay-out.ts";
+import type { Link } from "./link.ts";
+import { type Neighbor, placingCost, routesBetween } from "./placing-cost.ts";
 import { MARGIN } from "./room.ts";
+
+/** What stands on a board before a box is added. */
+export interface Standing {
+  readonly boxes: readonly (PlacedBox & { readonly kind: BoxKind })[];
+  readonly notes: readonly Area[];
+  /** With those of the new box. */
+  readonly arrows: readonly Link[];
+}
 
 const PITCH = { x: 252, y: 168 };
 /** The first box is a client, which is narrow. */
 const FIRST_PITCH = 204;
-/** Between a box and the one that is added to its right. */
+/** Between a box and the one that is added beside it. */
 const GAP = 72;
 /** Counted from the first box to the right. Stores have the column that is left out. */
 const COLUMNS: Partial<Record<BoxKind, number>> = {
@@ -25,21 +35,32 @@ const STORE_COLUMN = 3;
 /** The rows of a column that are tried before the next column. */
 const ROWS = [0, 1, -1, 2];
 const ROWS_OF_BROKERS = [-1, 2, 1, 0];
+/** Only so many of a box's arrows, and of the boxes around them, have a say in its place. It keeps large boards quick. */
+const MAX = { neighbors: 4, lines: 32 };
 
-/** Where a new box goes: in the column that is usual for its kind, and clear of all the boxes and notes. */
-export function freePlace(kind: BoxKind, boxes: readonly PlacedBox[], notes: Area[] = []): Point {
-  const origin = originOf(boxes);
-  const column = COLUMNS[kind] ?? STORE_COLUMN;
-  const x = origin.x + (column === 0 ? 0 : FIRST_PITCH + (column - 1) * PITCH.x);
-  const rows = kind === "queue" || kind === "bus" ? ROWS_OF_BROKERS : ROWS;
-  return firstFree(kind, { x, y: origin.y }, rows, [...boxes, ...notes]);
-}
-
-/** Where a box goes that another one calls: to its right, or else below or above that place. */
-export function freePlaceBeside(from: PlacedBox, kind: BoxKind, taken: readonly Area[]): Point {
-  const { x, y } = placeAt(from, from);
-  const reach = (from.width + roomToGrow(kind, { x, y }).width) / 2 + GAP;
-  return firstFree(kind, { x: x + LANE * Math.ceil(reach / LANE), y }, [0, 1, -1], taken);
+/** Where a new box goes, clear of all boxes and notes: near the boxes that it is connected to, or is likely to be. */
+export function freePlace(box: BoxContents, standing: Standing): Point {
+  const { boxes, notes, arrows } = standing;
+  const room = withRoomToGrow(box);
+  const isFree = (place: Point): boolean => {
+    const area = grown(boxAt(room, place), MIN_GAP.y);
+    return ![...boxes, ...notes].some((it) => overlaps(area, it));
+  };
+  const linked = linkedTo(box, standing);
+  const neighbors = linked.length > 0 ? linked : likelyNeighbors(box.kind, standing);
+  if (neighbors.length === 0) return usualPlace(box.kind, boxes, isFree);
+  const lines = arrows.flatMap(({ from, to }) => {
+    const [start, end] = [from, to].map((name) => boxes.find((it) => it.name === name));
+    return (start && end && routesBetween(start, end)[0]) ?? [];
+  });
+  const [bounds, start] = [boundsOf(boxes), startingArea(boxes)];
+  const view = contains(start, bounds) ? start : grown(bounds, MARGIN);
+  let best: { place: Point; cost: number } | undefined;
+  for (const place of placesAround(neighbors, boxAt(room), boxes).filter(isFree)) {
+    const cost = placingCost(boxAt(room, place), neighbors, { boxes, lines, view });
+    if (cost < (best?.cost ?? Infinity)) best = { place, cost };
+  }
+  return best?.place ?? usualPlace(box.kind, boxes, isFree);
 }
 
 /** What the first dozen boxes take. With all of it in view, adding them moves nothing on the screen. */
@@ -49,19 +70,76 @@ export function startingArea(boxes: readonly PlacedBox[]): Area {
   return grown({ x, y: y - PITCH.y, width, height: 3 * PITCH.y + BOX.height }, MARGIN);
 }
 
-/** What a new box takes, with the row that a store is about to get. */
-export function roomToGrow(kind: BoxKind, place: Point): Area {
-  const holdsData = COLUMNS[kind] === undefined && kind !== "queue" && kind !== "bus";
-  return boxAt({ name: KINDS[kind].name, kind, rows: holdsData ? [{ name: "" }] : [] }, place);
+/** A store without rows is about to get one. */
+function withRoomToGrow(box: BoxContents): BoxContents {
+  const isEmptyStore = CAPACITIES[box.kind].role === "store" && box.rows.length === 0;
+  return isEmptyStore ? { ...box, rows: [{ name: "a usual table" }] } : box;
 }
 
-function firstFree(kind: BoxKind, start: Point, rows: number[], taken: readonly Area[]): Point {
-  for (let { x } = start; ; x += PITCH.x)
-    for (const row of rows) {
-      const place = { x, y: start.y + row * PITCH.y };
-      const room = grown(roomToGrow(kind, place), MIN_GAP.y);
-      if (!taken.some((area) => overlaps(room, area))) return place;
-    }
+/** Clients belong at the left, also of a box that pushes to them. */
+function linkedTo({ name, kind }: BoxContents, { boxes, arrows }: Standing): Neighbor[] {
+  const neighbors = boxes.flatMap((box) => {
+    const calls = arrows.some(({ from, to }) => from === box.name && to === name);
+    if (!calls && !arrows.some(({ from, to }) => from === name && to === box.name)) return [];
+    return {
+      box,
+      isProxy: CAPACITIES[box.kind].role === "proxy",
+      isCaller: kind !== "client" && (calls || box.kind === "client"),
+    };
+  });
+  return neighbors.slice(0, MAX.neighbors);
+}
+
+/** A worker starts at a database, and any other box at the tier before its own. None on a board without arrows. */
+function likelyNeighbors(kind: BoxKind, { boxes, arrows }: Standing): Neighbor[] {
+  const arrowsAt = ({ name }: PlacedBox): number =>
+    arrows.filter(({ from, to }) => from === name || to === name).length;
+  const { tier } = KINDS[kind];
+  const [box] = boxes
+    .filter((it) => arrowsAt(it) > 0 && KINDS[it.kind].tier < Math.max(1, tier))
+    .filter((it) => !["cache", "cdn", "queue", "bus", "external"].includes(it.kind))
+    .toSorted((a, b) => KINDS[b.kind].tier - KINDS[a.kind].tier || arrowsAt(b) - arrowsAt(a));
+  return box === undefined ? [] : [{ box }];
+}
+
+/** The places that are in line with a box, or next to a neighbor, or halfway between two. */
+function placesAround(
+  neighbors: readonly Neighbor[],
+  { width }: PlacedBox,
+  boxes: readonly PlacedBox[],
+): Point[] {
+  const places = neighbors.map(({ box }) => placeAt(box, box));
+  const mean = (axis: "x" | "y"): number =>
+    LANE * Math.round(places.reduce((sum, it) => sum + it[axis], 0) / places.length / LANE);
+  const nearest = (axis: "x" | "y", lines: readonly number[]): number[] =>
+    [...new Set([...lines, mean(axis)])]
+      .toSorted((a, b) => Math.abs(a - mean(axis)) - Math.abs(b - mean(axis)) || b - a)
+      .slice(0, MAX.lines);
+  const xs = boxes.flatMap((box) => {
+    const reach = LANE * Math.ceil(((box.width + width) / 2 + GAP) / LANE);
+    return [0, reach, -reach].map((by) => placeAt(box, box).x + by);
+  });
+  const ys = boxes.flatMap((box) => [0, PITCH.y, -PITCH.y].map((by) => placeAt(box, box).y + by));
+  return nearest("x", xs).flatMap((x) => nearest("y", ys).map((y) => ({ x, y })));
+}
+
+/** The first free place in the column that is usual for a kind, or to the right of it. */
+function usualPlace(
+  kind: BoxKind,
+  boxes: readonly PlacedBox[],
+  isFree: (place: Point) => boolean,
+): Point {
+  const origin = originOf(boxes);
+  const column = COLUMNS[kind] ?? STORE_COLUMN;
+  const rows = kind === "queue" || kind === "bus" ? ROWS_OF_BROKERS : ROWS;
+  for (
+    let x = origin.x + (column === 0 ? 0 : FIRST_PITCH + (column - 1) * PITCH.x);
+    ;
+    x += PITCH.x
+  ) {
+    const place = rows.map((row) => ({ x, y: origin.y + row * PITCH.y })).find(isFree);
+    if (place !== undefined) return place;
+  }
 }
 
 function originOf([first]: readonly PlacedBox[]): Point {

@@ -2,6 +2,8 @@ import {
   type Board,
   type BoxKind,
   type Dialect,
+  freeName,
+  plainArrowsOf,
   type Point,
   type Positions,
   readBoard,
@@ -9,12 +11,12 @@ import {
   TYPED,
   writePositions,
 } from "../../../../graders/designs/index.ts";
-import { grown, overlaps } from "./area.ts";
+import { contains, grown, overlaps } from "./area.ts";
 import { contentsOf } from "./board-links.ts";
 import { type PlacedBox, boxAt, cornerAt, placeAt } from "./box-size.ts";
-import { freePlace, freePlaceBeside, roomToGrow } from "./free-place.ts";
-import { LANE, MIN_GAP } from "./lay-out.ts";
-import type { Link } from "./link.ts";
+import { freePlace, type Standing } from "./free-place.ts";
+import { KINDS } from "./kinds.ts";
+import { LANE } from "./lay-out.ts";
 import { noteArea } from "./note-size.ts";
 import { CROWDED, pushApart } from "./push-apart.ts";
 import { tidyInputOf, tidyLayout } from "./tidy-layout.ts";
@@ -25,32 +27,48 @@ type Change = (text: string) => string;
 const SNAP = 10;
 
 /**
- * Boxes are where the sheet says, or in a free place, and pushed apart where they have outgrown their places.
+ * Boxes are where the sheet says, or else in a free place. Those that a stored sheet crowds are pushed apart.
  * A sheet that places none is laid out by its arrows.
  */
 export function layoutOf(board: Board, pinned: Positions, dialect: Dialect = TYPED): Positions {
   const isTidy = !board.boxes.some(({ name }) => pinned.has(name));
   const known = isTidy ? tidyLayout(tidyInputOf(board)) : pinned;
-  const contents = new Map(contentsOf(board, dialect).map((box) => [box.name, box]));
-  const boxes: PlacedBox[] = [];
-  for (const [name, place] of known) {
-    const box = contents.get(name);
-    if (box !== undefined) boxes.push(boxAt(box, place));
+  const places = new Map(pushApart(standingOf(board, known, dialect).boxes));
+  const arrows = plainArrowsOf(board);
+  const isLinked = ({ name }: { name: string }): boolean =>
+    arrows.some(({ from, to }) =>
+      from === name ? places.has(to) : to === name && places.has(from),
+    );
+  // Each new box waits for a box that it is connected to.
+  for (const contents = contentsOf(board, dialect); ;) {
+    const waiting = contents.filter(({ name }) => !places.has(name));
+    const box = waiting.find(isLinked) ?? waiting[0];
+    if (box === undefined) return places;
+    places.set(box.name, freePlace(box, standingOf(board, places, dialect)));
   }
-  for (const box of contents.values())
-    if (!known.has(box.name))
-      boxes.push(boxAt(box, freePlace(box.kind, boxes, board.sketch.notes.map(noteArea))));
-  return pushApart(boxes);
 }
 
-/** Makes a change of boxes, rows or arrows write down where every box is, so that none moves unless it is pushed. */
+/**
+ * Makes a change of boxes, rows or arrows write down where every box is, so that none moves.
+ * Only a box that has outgrown its own place gives way.
+ */
 export function keepingPlaces(change: Change): Change {
   return (text) => {
     const changed = change(text);
     const after = readBoard(changed);
     if (tidyInputOf(readBoard(text)) === tidyInputOf(after)) return changed;
-    const pinned = new Map([...positionsIn(text), ...newPlaces(text, changed)]);
-    return writePositions(changed, layoutOf(after, pinned));
+    const before = boxesIn(text);
+    const places = new Map([...positionsIn(text), ...newPlaces(text, changed)]);
+    const isAsBefore = ({ name, x, y, width, height }: PlacedBox): boolean =>
+      before.some((it) => it.name === name && contains(it, { x, y, width, height }));
+    const { boxes } = standingOf(after, places);
+    const settled: PlacedBox[] = boxes.filter(isAsBefore);
+    for (const box of boxes.filter((it) => !isAsBefore(it))) {
+      const place = nearestFree(box, placeAt(box, box), settled);
+      places.set(box.name, place);
+      settled.push({ ...box, ...cornerAt(box, place) });
+    }
+    return writePositions(changed, layoutOf(after, places));
   };
 }
 
@@ -72,57 +90,15 @@ export function dropBox(text: string, name: string, corner: Point): string {
     others
       .map((other) => placeAt(other, other)[axis])
       .find((line) => Math.abs(line - wanted[axis]) <= SNAP) ?? wanted[axis];
-  const [x, y] = [inLine("x"), inLine("y")];
-  const isFree = (place: Point): boolean => {
-    const room = grown({ ...box, ...cornerAt(box, place) }, CROWDED);
-    return !others.some((other) => overlaps(room, other));
-  };
-  for (let by = 0; ; by += LANE) {
-    const around = [by, -by].flatMap((step) => [
-      { x: x + step, y },
-      { x, y: y + step },
-    ]);
-    const place = around.find(isFree);
-    if (place !== undefined) return placeBox(text, name, () => place);
-  }
+  return placeBox(text, name, () => nearestFree(box, { x: inLine("x"), y: inLine("y") }, others));
 }
 
 /** A free place for a new box: beside the box that calls it, or without one, where its kind usually is. */
 export function placeNear(text: string, from: string | undefined, kind: BoxKind): Point {
-  const boxes = boxesIn(text);
-  const notes = readBoard(text).sketch.notes.map(noteArea);
-  const caller = boxes.find(({ name }) => name === from);
-  return caller
-    ? freePlaceBeside(caller, kind, [...boxes, ...notes])
-    : freePlace(kind, boxes, notes);
-}
-
-/** The places of all boxes, with `name` halfway along an arrow. The far end and all beyond it make room. */
-export function placesWithInserted(
-  text: string,
-  { from, to }: Link,
-  name: string,
-  kind: BoxKind,
-): Positions {
-  const boxes = boxesIn(text).filter((box) => box.name !== name);
-  const places = new Map(boxes.map((box) => [box.name, placeAt(box, box)]));
-  const [start, end] = [from, to].map((own) => boxes.find((box) => box.name === own));
-  if (start === undefined || end === undefined || start === end)
-    return places.set(name, placeNear(text, from, kind));
-  const [a, b] = [placeAt(start, start), placeAt(end, end)];
-  const isLevel = Math.abs(a.x - b.x) >= Math.abs(a.y - b.y);
-  const [axis, size] = isLevel ? (["x", "width"] as const) : (["y", "height"] as const);
-  const [first, second] = a[axis] < b[axis] ? [start, end] : [end, start];
-  const gap = second[axis] - first[axis] - first[size];
-  const needed = roomToGrow(kind, a)[size] + 2 * (MIN_GAP[axis] + LANE);
-  const shift = LANE * Math.ceil(Math.max(0, needed - gap) / LANE);
-  const line = Math.max(a[axis], b[axis]);
-  for (const [other, place] of places)
-    if (place[axis] >= line) places.set(other, { ...place, [axis]: place[axis] + shift });
-  const offset =
-    placeAt(first, first)[axis] - first[axis] - (isLevel ? first.width / 2 : first.middle);
-  const halfway = first[axis] + first[size] + (gap + shift) / 2 + offset;
-  return places.set(name, { ...b, [axis]: Math.round(halfway) });
+  const standing = standingOf(readBoard(text), positionsIn(text));
+  const name = freeName(text, KINDS[kind].name);
+  const arrows = from === undefined ? standing.arrows : [...standing.arrows, { from, to: name }];
+  return freePlace({ name, kind, rows: [] }, { ...standing, arrows });
 }
 
 /** Where the board shows each box of this sheet. */
@@ -134,6 +110,32 @@ export function positionsIn(text: string): Positions {
 export function boxesIn(text: string): PlacedBox[] {
   const positions = positionsIn(text);
   return contentsOf(readBoard(text), TYPED).map((box) => boxAt(box, positions.get(box.name)));
+}
+
+/** The boxes that have a place, in the order of their places. */
+function standingOf(board: Board, places: Positions, dialect: Dialect = TYPED): Standing {
+  const contents = new Map(contentsOf(board, dialect).map((box) => [box.name, box]));
+  const boxes = [...places].flatMap(([name, place]) => {
+    const box = contents.get(name);
+    return box === undefined ? [] : { ...boxAt(box, place), kind: box.kind };
+  });
+  return { boxes, notes: board.sketch.notes.map(noteArea), arrows: plainArrowsOf(board) };
+}
+
+/** The place in line with this one, and nearest to it, at which a box crowds none of the others. */
+function nearestFree(box: PlacedBox, { x, y }: Point, others: readonly PlacedBox[]): Point {
+  const isFree = (place: Point): boolean => {
+    const room = grown({ ...box, ...cornerAt(box, place) }, CROWDED);
+    return !others.some((other) => overlaps(room, other));
+  };
+  for (let by = 0; ; by += LANE) {
+    const around = [by, -by].flatMap((step) => [
+      { x: x + step, y },
+      { x, y: y + step },
+    ]);
+    const place = around.find(isFree);
+    if (place !== undefined) return place;
+  }
 }
 
 /** The places that a change has written itself. */

@@ -13,14 +13,7 @@ import { TYPED } from "../../../../graders/designs/sheet/edit/dialect.ts";
 import { grown, overlaps as covers } from "./area.ts";
 import { contentsOf } from "./board-links.ts";
 import { CROWDED } from "./push-apart.ts";
-import {
-  dropBox,
-  keepingPlaces,
-  layoutOf,
-  placeNear,
-  placesWithInserted,
-  positionsIn,
-} from "./keep-places.ts";
+import { dropBox, keepingPlaces, layoutOf, placeNear, positionsIn } from "./keep-places.ts";
 
 const NAMES = ["constructor", "__proto__", "a", "b", "c", "d", "e", "f"];
 const name = fc.constantFrom(...NAMES);
@@ -128,7 +121,7 @@ test("boxes that were placed when all were small keep their lines and their orde
   expect(isCrowded(placedAt({ x: 0, y: 0 }))).toBe(false);
 });
 
-test("a box that grows by rows pushes its neighbors away", () => {
+test("a stored box that has outgrown its place pushes its neighbors away", () => {
   const rows = NAMES.map((row) => ({ box: "Web", name: row }));
   expect(isCrowded(editSketch(placedAt({ x: 300, y: 150 }), () => ({ rows })))).toBe(false);
 });
@@ -140,17 +133,13 @@ test("a dropped box falls in line, gives way to one that it would cover, and mov
   expect(shown(dropBox(text, "Web", { x: 900, y: 207 })).get("Web")?.y).toBe(200);
 });
 
-test("a box goes to the right of its caller, or into an arrow, without being pushed afterward", () => {
+test("a box goes to the right of its caller, without being pushed afterward", () => {
   const text = shortenerSheet({});
   const withNew = (places: Positions): string =>
     writePositions(addBox(text, "New", "queue"), places);
   const beside = new Map(shown(text)).set("New", placeNear(text, "Web", "queue"));
   expect(beside.get("New")!.x).toBeGreaterThan(beside.get("Web")!.x);
   expect(shown(withNew(beside))).toEqual(beside);
-  const inserted = placesWithInserted(text, { from: "Client", to: "Web" }, "New", "queue");
-  const xs = ["Client", "New", "Web"].map((it) => inserted.get(it)!.x);
-  expect(xs).toEqual(xs.toSorted((a, b) => a - b));
-  expect(shown(withNew(inserted))).toEqual(inserted);
 });
 
 test.for([BLANK_ROUND, shortenerSheet({})])(

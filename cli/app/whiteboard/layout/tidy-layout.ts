@@ -16,7 +16,7 @@ import { READABLE_ZOOM, roomFor, viewOf } from "./room.ts";
 /** What the board has free on a 1440x900 screen. Places are saved, so they cannot depend on the real screen. */
 export const LAPTOP_CANVAS: Size = { width: 1400, height: 680 };
 /** A larger board takes too long to lay out more than once. */
-export const MAX_UNTANGLED_BOXES = 24;
+const MAX_UNTANGLED_BOXES = 24;
 
 /** A board that is readable on this canvas also reads well beside Review's column. */
 const SMALL_CANVAS: Size = { width: 1150, height: 600 };
@@ -54,7 +54,7 @@ export const tidyLayout: (input: string) => Positions = memoized((input) => {
 }, MAX_LAYOUTS);
 
 /** How hard a board is to read, in crossings. */
-export function clutterOf(boxes: readonly PlacedBox[], arrows: readonly Link[]): number {
+function clutterOf(boxes: readonly PlacedBox[], arrows: readonly Link[]): number {
   const outgrows = (canvas: Size): boolean => viewOf(roomFor(boxes), canvas).zoom < READABLE_ZOOM;
   const crossings = countCrossings(boxes, arrows);
   if (outgrows(LAPTOP_CANVAS)) return crossings + SMALL_TEXT_CROSSINGS.everywhere;

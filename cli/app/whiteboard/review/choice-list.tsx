@@ -7,7 +7,7 @@ import {
   tickAnswer,
   withEdits,
 } from "../../../../graders/designs/index.ts";
-import { untangled } from "../draw/untangle.ts";
+import { keepingPlaces } from "../layout/keep-places.ts";
 import { Button } from "../../../ui/parts/button.tsx";
 import { withCode } from "../findings/findings.tsx";
 import { useWhiteboard } from "../state/whiteboard.ts";
@@ -33,7 +33,7 @@ export function QuestionChoices({ question }: { readonly question: OpenQuestion 
     );
   const answers = question.choices.map((choice): Answer => ({
     text: choiceText(question, choice),
-    change: (text) => untangled(text, dropDirectArrows(text, withEdits(text, choice.edits))),
+    change: keepingPlaces((text) => dropDirectArrows(text, withEdits(text, choice.edits))),
   }));
   return <ChoiceList answers={answers} />;
 }

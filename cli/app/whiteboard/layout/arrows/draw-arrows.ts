@@ -64,7 +64,9 @@ export function drawArrows(scene: Scene, before?: Drawing): Drawing {
     const arrow = routed.get(linkKey(link));
     const [start, end] = endsOf(link, scene);
     if (!arrow || !start || !end) continue;
-    const caption = link.caption ? placeCaption(link.caption, arrow.route, taken) : undefined;
+    const caption = link.caption
+      ? placeCaption(link.caption, arrow.route, taken, scene.room)
+      : undefined;
     if (caption) taken.push(caption);
     drawing.set(linkKey(link), {
       ...arrow,
