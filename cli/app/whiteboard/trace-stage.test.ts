@@ -147,7 +147,8 @@ test("an undo during a question adds no step, and can be redone", () => {
 
 test("a caller that kata took is dashed", () => {
   openTrace();
-  click("write urls in DB", "Draw", "Trace");
+  click("Type a step");
+  say("write urls");
   expect(screen.getByTitle("kata inferred this caller").textContent).toBe("API");
   click(/^Step 1 API → DB/);
   click(/^Box that makes the step/, / API$/, "Done");
