@@ -191,6 +191,7 @@ export type { ListedToDo, WrittenPart } from "./review/advice/to-do.ts";
 export { type AgendaEntry, agendaOf, REQUESTS_ENTRY } from "./review/agenda/agenda.ts";
 export { type SuggestedChange, suggestChange } from "./review/agenda/suggest/suggest-change.ts";
 export { techniqueUsed } from "./review/challenges/technique-used.ts";
+export { ownFollowUp } from "./review/challenges/own-follow-up.ts";
 export type { Challenge } from "./task/challenge.ts";
 export { isAnswerLine } from "./sheet/answers/is-answer-line.ts";
 export { meaningOf } from "./task/meanings/meanings.ts";

@@ -1,5 +1,6 @@
 import { z } from "zod";
 import { type Lesson, LESSONS } from "../text/lessons.ts";
+import { Condition } from "./condition.ts";
 import { Id, SkillId, Text } from "./fields.ts";
 
 /** Selects findings by name, and optionally by their request and their data. */
@@ -21,7 +22,11 @@ export const Challenge = z.strictObject({
   explanation: Text,
   techniques: z.array(Text).min(1),
   tradeOff: Text,
-  followUp: z.strictObject({ ask: Text, answer: Text }),
+  followUp: z.strictObject({
+    ask: Text,
+    answer: Text,
+    needs: z.array(Condition).min(1).optional(),
+  }),
   untestable: Text.optional(),
   stage: Text.optional(),
   lesson: z.enum(Object.keys(LESSONS) as Lesson[]).optional(),

@@ -13,8 +13,7 @@ function questionsOn(slug: string, edit = (answer: string) => answer) {
   const { subject, sheet: ours } = editedSheet(slug, { edits: [] });
   const sheet = { ...parseDesignFile(edit(subject.task.answer)), slots: ours.slots };
   const verdict = judgeDesign(subject, sheet, { skipsIncidents: slug !== "uber" });
-  const { blueprint } = calculateSheet(subject, sheet);
-  return defenseQuestions(subject, { verdict, blueprint });
+  return defenseQuestions(subject, { verdict, calculation: calculateSheet(subject, sheet) });
 }
 
 const TWO_RIDERS = loadSystem(PACKAGE_ROOT, "uber").design!.challenges!.find(
@@ -53,6 +52,15 @@ test("no question takes a part for granted that the design lacks", () => {
   expect(asksOf((answer) => answer.replace(/(Geo index *\|) cache/, "$1 sql"))).not.toContain(
     wiped,
   );
+});
+
+test("a design with random IDs is asked about its own technique, and not about a counter", () => {
+  const asksOf = (edit?: (answer: string) => string) =>
+    questionsOn("url-shortener", edit).map(({ ask }) => ask);
+  expect(asksOf()[0]).toContain("counting up");
+  const asks = asksOf((answer) => answer.replace("id=counter", "id=short-random"));
+  expect(asks[0]).toMatch(/Your answer is at .*Why does that work, and what does it cost\?$/);
+  expect(asks.join()).not.toMatch(/counting up|counter|new keys/);
 });
 
 test("every system has three whole questions, and none comes twice", () => {

@@ -1,13 +1,15 @@
 import type { Blueprint } from "../../designs/calculate/blueprint.ts";
+import type { Calculation } from "../../designs/calculate/calculation.ts";
 import { withFigures } from "../../designs/render/with-figures.ts";
 import type { ChallengeVerdict } from "../../designs/review/challenges/challenge-verdict.ts";
+import { ownFollowUp } from "../../designs/review/challenges/own-follow-up.ts";
 import type { DesignVerdict } from "../../designs/review/verdict/design-verdict.ts";
+import { shows } from "../../designs/rules/conditions/shows.ts";
 import type { Assignment } from "../../designs/task/assignment.ts";
 import type { Challenge } from "../../designs/task/challenge.ts";
 import { challengesOf } from "../../designs/task/default-challenges.ts";
 import { asSentence } from "../../designs/text/phrases.ts";
 import { followUpsOf } from "./choose-follow-up.ts";
-import { shows } from "./own-design.ts";
 
 /** A question on a design, to be answered aloud. */
 export interface DefenseQuestion {
@@ -25,13 +27,14 @@ const SECTIONS = ["deepDive", "bottlenecks", "highLevel", "dataModel", "api"] as
  */
 export function defenseQuestions(
   assignment: Assignment,
-  { verdict, blueprint }: { readonly verdict: DesignVerdict; readonly blueprint: Blueprint },
+  { verdict, calculation }: { readonly verdict: DesignVerdict; readonly calculation: Calculation },
 ): DefenseQuestion[] {
+  const { blueprint } = calculation;
   const weak: DefenseQuestion[] = [];
   const others: DefenseQuestion[] = [];
   for (const challenge of challengesOf(blueprint.task)) {
     const result = verdict.challenges.find(({ id }) => id === challenge.id);
-    const question = result && questionOn(challenge, result);
+    const question = result && questionOn(calculation, challenge, result);
     const isUnaided = result?.state === "passed" && result.withHelp !== true;
     if (question !== undefined) (isUnaided ? others : weak).push(question);
   }
@@ -46,10 +49,13 @@ export function defenseQuestions(
 
 /** Undefined for a challenge that Review has yet to settle. */
 function questionOn(
-  { title, explanation, followUp }: Challenge,
+  calculation: Calculation,
+  challenge: Challenge,
   { state, reasons, withHelp }: ChallengeVerdict,
 ): DefenseQuestion | undefined {
+  const { title, explanation } = challenge;
   if (state === "passed") {
+    const followUp = ownFollowUp(calculation, challenge);
     const reason = withHelp ? `${title}: passed with help` : title;
     return { ask: followUp.ask, reason, modelAnswer: followUp.answer };
   }

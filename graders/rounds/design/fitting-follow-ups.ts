@@ -1,6 +1,6 @@
 import type { Blueprint } from "../../designs/calculate/blueprint.ts";
+import { shows } from "../../designs/rules/conditions/shows.ts";
 import { type FollowUp, followUpsOf } from "./choose-follow-up.ts";
-import { shows } from "./own-design.ts";
 import type { SectionId } from "./plan-sections.ts";
 import type { Session } from "./session.ts";
 

@@ -1,6 +1,5 @@
 import type { Blueprint } from "../../designs/calculate/blueprint.ts";
 import type { Calculation } from "../../designs/calculate/calculation.ts";
-import { spreadOf } from "../../designs/calculate/shard-key.ts";
 import { findingsOf } from "../../designs/review/advice/findings.ts";
 import { type AgendaEntry, agendaOf } from "../../designs/review/agenda/agenda.ts";
 import { readAssumptions } from "../../designs/review/points/estimates/own-assumptions.ts";
@@ -9,9 +8,7 @@ import { calculateSheet } from "../../designs/review/verdict/calculate-sheet.ts"
 import { calculateOurs } from "../../designs/review/verdict/our-design.ts";
 import { subjectFor } from "../../designs/review/verdict/subject-for.ts";
 import type { Subject } from "../../designs/review/verdict/subject.ts";
-import { holds, matchesOf } from "../../designs/rules/conditions/conditions.ts";
 import { parseWorksheet } from "../../designs/sheet/document/parse-worksheet.ts";
-import type { Condition } from "../../designs/task/condition.ts";
 import type { System } from "../../designs/task/system.ts";
 import { formatOf } from "../../worksheets/format-of.ts";
 import { completeSheet, gradeNow } from "./grade-round.ts";
@@ -53,16 +50,4 @@ export function ownDesign(session: Session, sheet: Pick<SheetView, "text">): Own
     known.set(report, { ...calculation, system, report, ours, subject, text, agenda });
   }
   return known.get(report);
-}
-
-/** Whether the sheet itself shows this. Unlike a grade, it takes nothing that is left open on trust. */
-export function shows(blueprint: Blueprint, condition: Condition): boolean {
-  if ("data" in condition)
-    return blueprint.design.boxes.some((box) =>
-      condition.shardKey.includes(spreadOf(blueprint, box, condition.data)?.key ?? ""),
-    );
-  if (!("before" in condition)) return holds(blueprint, condition) === true;
-  return (
-    matchesOf(blueprint, condition).some(({ answer }) => answer === true) !== condition.isAbsent
-  );
 }

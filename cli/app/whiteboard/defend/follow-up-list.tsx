@@ -10,8 +10,10 @@ export const FIRST_QUESTIONS = 3;
 export function useFollowUps(): DefenseQuestion[] {
   const { subject, run } = useWhiteboard();
   return useMemo(() => {
-    const [verdict, blueprint] = [run?.report.design, run?.calculation?.blueprint];
-    return subject && verdict && blueprint ? defenseQuestions(subject, { verdict, blueprint }) : [];
+    const [verdict, calculation] = [run?.report.design, run?.calculation];
+    return subject && verdict && calculation
+      ? defenseQuestions(subject, { verdict, calculation })
+      : [];
   }, [subject, run]);
 }
 

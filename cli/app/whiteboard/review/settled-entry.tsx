@@ -2,6 +2,7 @@ import type { ReactElement } from "react";
 import {
   type AgendaEntry,
   inOwnWords,
+  ownFollowUp,
   REQUESTS_ENTRY,
   statementOf,
   type techniqueUsed,
@@ -78,16 +79,18 @@ export function SettledEntry({ entry, technique, onExplain }: Props): ReactEleme
           </p>
         ) : (
           <p>
-            <b>The usual way: {guide.techniques[0]}.</b> {withCode(guide.explanation)}
+            Your design may work differently. <b>The usual way: {guide.techniques[0]}.</b>{" "}
+            {withCode(guide.explanation)}
           </p>
         )}
         <p>
-          <b>Trade-off.</b> {withCode(technique?.tradeOff ?? guide.tradeOff)}
+          <b>{technique ? "Trade-off." : "The usual way’s trade-off."}</b>{" "}
+          {withCode(technique?.tradeOff ?? guide.tradeOff)}
         </p>
-        {!ui.isRunLocked && (
+        {!ui.isRunLocked && run?.calculation && (
           <details>
             <summary>An interviewer’s follow-up</summary>
-            <blockquote>“{withCode(guide.followUp.ask)}”</blockquote>
+            <blockquote>“{withCode(ownFollowUp(run.calculation, guide).ask)}”</blockquote>
           </details>
         )}
       </>

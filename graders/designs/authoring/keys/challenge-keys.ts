@@ -26,5 +26,7 @@ export const CHALLENGE_PARTS: readonly DescribedPart[] = [
   part("Follow-up of a challenge", Challenge.shape.followUp, {
     ask: "The question, in the interviewer's words.",
     answer: "A model answer, in a sentence or two.",
+    needs:
+      'What the question takes for granted: `[{ "step": "read notes", "at": ["cache"] }]`. A design that does not meet all these conditions is asked about its own technique instead.',
   }),
 ];

@@ -21,6 +21,7 @@ export function checkInterview(system: System): Problem[] {
     ...unknownNames(valuesAt(system, "entities.*.linkedTo"), "entity", entities),
     ...unknownInConditions(system, [
       "sections.*.followUps.*.needs.*",
+      "design.challenges.*.followUp.needs.*",
       "decisions.*.options.*.shownBy.*",
     ]),
   ];

@@ -8,6 +8,7 @@ import type { Diagnostic } from "../../text/diagnostic.ts";
 import { assignFinding } from "../challenges/assign-finding.ts";
 import { coversCheck } from "../challenges/challenge-checks.ts";
 import type { ToExplain } from "../challenges/challenge-verdict.ts";
+import { ownFollowUp } from "../challenges/own-follow-up.ts";
 import type { DesignVerdict } from "../verdict/design-verdict.ts";
 
 type Question = Omit<ToExplain, "reason">;
@@ -32,14 +33,14 @@ export function leftToExplain(
   );
   const question = drawn ?? statedLogic(challenge, calculation);
   if (question !== undefined) return { ask: question.ask, answers: question.answers, reason };
-  if (untestable !== undefined) return followUpOf(challenge, reason);
+  if (untestable !== undefined) return followUpOf(calculation, challenge, reason);
   for (const { id, that: promise, question: asked, shownBy } of task.promises ?? []) {
     const isOpen = notChecked.some(
       (it) => it.rule === "promise-not-checked" && it.params.promise === promise,
     );
     if (!isOpen || !promises.includes(id)) continue;
     const params = { promise, ...(shownBy === undefined && { isUntestable: true }) };
-    const open = followUpOf(challenge, { rule: "untested-guarantee", params });
+    const open = followUpOf(calculation, challenge, { rule: "untested-guarantee", params });
     const { ask, answers } = followUps.find((it) => it.id === asked) ?? open;
     return { ...open, ask, answers };
   }
@@ -47,7 +48,12 @@ export function leftToExplain(
 }
 
 /** A challenge's own follow-up, as the question to answer. */
-export function followUpOf({ followUp }: Challenge, reason: Diagnostic): ToExplain {
+export function followUpOf(
+  calculation: Calculation,
+  challenge: Challenge,
+  reason: Diagnostic,
+): ToExplain {
+  const followUp = ownFollowUp(calculation, challenge);
   return { ask: followUp.ask, answers: [followUp.answer], reason };
 }
 

@@ -41,6 +41,6 @@ function withBasis(
   if (trial?.rule === "tried-replays") return { ...result, basis: "replayed", tried };
   if (trial !== undefined) return { ...result, basis: "inspected", tried };
   if (scenarios.length > 0) return { ...result, basis: "calculated", tried };
-  const untested = followUpOf(challenge, { rule: "nothing-to-test" });
+  const untested = followUpOf(calculation, challenge, { rule: "nothing-to-test" });
   return { ...result, basis: "drawn", tried, toExplain: untested };
 }

@@ -3,7 +3,8 @@ import { spreadOf } from "../../../../designs/calculate/shard-key.ts";
 import type { Condition } from "../../../../designs/task/condition.ts";
 import type { Decision } from "../../../../designs/task/system.ts";
 import { matchesOf } from "../../../../designs/rules/conditions/conditions.ts";
-import { type OwnDesign, shows } from "../../own-design.ts";
+import { shows } from "../../../../designs/rules/conditions/shows.ts";
+import type { OwnDesign } from "../../own-design.ts";
 import { requestName, sentences } from "../spoken-words.ts";
 import { type BusyStep, type WhyQuestion, busySteps } from "./why-question.ts";
 

@@ -1,0 +1,28 @@
+import type { Calculation } from "../../calculate/calculation.ts";
+import { shows } from "../../rules/conditions/shows.ts";
+import type { Challenge } from "../../task/challenge.ts";
+import { techniqueUsed } from "./technique-used.ts";
+
+/**
+ * A challenge's follow-up for this design. If the written one takes a part for granted that the design lacks, the
+ * question is about the technique that the design uses instead.
+ */
+export function ownFollowUp(
+  calculation: Calculation,
+  challenge: Challenge,
+): { readonly ask: string; readonly answer: string } {
+  const { title, followUp } = challenge;
+  const { ask, answer, needs = [] } = followUp;
+  if (needs.every((need) => shows(calculation.blueprint, need))) return { ask, answer };
+  const technique = techniqueUsed(calculation, challenge);
+  if (technique === undefined)
+    return {
+      ask: `${title}. Which of your steps handles that, and what does it cost?`,
+      answer: `kata has no model answer for your way. The usual way, for comparison: ${challenge.explanation}`,
+    };
+  const { name, hop, meaning, tradeOff } = technique;
+  return {
+    ask: `${title}. Your answer is at ${hop.from.name} → ${hop.to.name}: ${name}. Why does that work, and what does it cost?`,
+    answer: `${meaning} ${tradeOff}`,
+  };
+}
