@@ -1,7 +1,14 @@
 // @vitest-environment happy-dom
 import { screen, within } from "@testing-library/react";
 import { expect, test } from "vitest";
-import { addArrow, addBox, editSketch } from "../../../graders/designs/index.ts";
+import {
+  addArrow,
+  addBox,
+  addStep,
+  editSketch,
+  readBoard,
+} from "../../../graders/designs/index.ts";
+import { addStep } from "../../../graders/designs/sheet/edit/edit-steps.ts";
 import { box, button, click, fill, press, renderBoard } from "./fixtures/render-board.tsx";
 
 function drawn(sheet: string): string {
@@ -146,9 +153,9 @@ test("an undo during a question adds no step, and can be redone", () => {
 });
 
 test("a caller that kata took is dashed", () => {
-  openTrace();
-  click("Type a step");
-  say("write urls");
+  const step = { from: "API", to: "DB", arrow: "solid", text: "write urls" } as const;
+  openTrace((sheet) => addStep(drawn(sheet), readBoard(drawn(sheet)).diagrams[0]!, step));
+  click(/^Shorten/);
   expect(screen.getByTitle("kata inferred this caller").textContent).toBe("API");
   click(/^Step 1 API → DB/);
   click(/^Box that makes the step/, / API$/, "Done");
