@@ -102,3 +102,17 @@ test("quick add takes a chain at once if its names tell their kinds, and else pr
   expect(arrowsIn(saved()).slice(2)).toEqual(["A>B", "B>C"]);
   expect(readBoard(saved()).sketch.notes).toEqual([]);
 });
+
+test("on a blank board, the drawing's first client takes the place of the one that is there", async () => {
+  const saved = renderBoard("url-shortener");
+  const place = positionsIn(saved()).get("Client");
+  paste("Rider app -> API\nDriver app -> API");
+  await screen.findByText("Replaces Client.");
+  click("Add to the board");
+  expect(readBoard(saved()).boxes.map(({ name }) => name)).toEqual([
+    "Rider app",
+    "API",
+    "Driver app",
+  ]);
+  expect(positionsIn(saved()).get("Rider app")).toEqual(place);
+});

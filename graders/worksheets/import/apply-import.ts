@@ -1,4 +1,4 @@
-import { addBox } from "../../designs/sheet/edit/edit-boxes.ts";
+import { addBox, renameBox } from "../../designs/sheet/edit/edit-boxes.ts";
 import { editSketch } from "../../designs/sheet/edit/sketch.ts";
 import type { ImportPlan } from "./plan-import.ts";
 
@@ -8,8 +8,9 @@ export function applyImport(
   { boxes, arrows }: Pick<ImportPlan, "boxes" | "arrows">,
 ): string {
   let result = sheet;
-  for (const { name, kind, status } of boxes)
-    if (status === "new") result = addBox(result, name, kind);
+  for (const { name, kind, status, replaces } of boxes)
+    if (replaces !== undefined) result = renameBox(result, replaces, name);
+    else if (status === "new") result = addBox(result, name, kind);
   const labeled = arrows.filter(({ label }) => label !== "");
   return editSketch(result, (sketch) => ({
     arrows: [...sketch.arrows, ...arrows.filter(({ isNew }) => isNew)],

@@ -19,6 +19,8 @@ export interface PlannedBox extends ImportedBox {
   readonly basis: "name" | "nearest" | "shape" | "default" | "choice";
   /** A box is `repeated` if the user gave it the name of an earlier one, which makes the two one box. */
   readonly status: "new" | "existing" | "repeated" | "omitted";
+  /** The name of the blank board's client, which this new client replaces. */
+  readonly replaces?: string | undefined;
   /** Why the board cannot hold this name. */
   readonly problem?: string | undefined;
 }
@@ -64,11 +66,20 @@ export function planImport(
   const { arrows, omissions } = planArrows(board, boxes, drawing.arrows);
   const added = boxes.filter(({ status }) => status === "new");
   return {
-    boxes,
+    boxes: withOwnClient(board, boxes),
     arrows,
     omissions: [...omissions, ...drawing.omissions],
     isOverfull: board.boxes.length + added.length > MAX_COUNT.designBoxes,
   };
+}
+
+/** A blank board has a client already, which would stay unconnected beside the drawing's own. */
+function withOwnClient(board: Board, boxes: readonly PlannedBox[]): readonly PlannedBox[] {
+  const [first, second] = board.boxes;
+  const isSpare = first?.name === "Client" && !boxes.some(({ status }) => status === "existing");
+  if (!isSpare || second !== undefined) return boxes;
+  const own = boxes.find(({ kind, status }) => kind === "client" && status === "new");
+  return boxes.map((box) => (box === own ? { ...box, replaces: first.name } : box));
 }
 
 /** Two shapes with the same text stay two boxes, since joining them would make up paths. */

@@ -88,7 +88,7 @@ export function Palette({ drawing, tool, onTool, prompt }: Props): ReactElement 
     <div className="dock-row floats draw-palette wraps" role="group" aria-label="More boxes">
       {BOX_KINDS.filter((kind) => !COMMON.includes(kind)).map(kindButton)}
       <button type="button" onClick={() => importDrawing?.({ type: "nothing" })}>
-        <Icon name="down" />
+        <Icon name="designs" />
         Import a drawing
       </button>
     </div>

@@ -4,6 +4,7 @@ import {
   type ImportedDrawing,
   type ImportPlan,
   planImport,
+  type PlannedBox,
   type Refusal,
 } from "../../../../graders/worksheets/index.ts";
 import { Dialog } from "../../controls/dialog.tsx";
@@ -83,7 +84,7 @@ async function read(input: Exclude<DrawingInput, { type: "nothing" }>): Promise<
 }
 
 function isClear({ boxes, omissions, isOverfull }: ImportPlan): boolean {
-  const isSettled = ({ status, basis }: ImportPlan["boxes"][number]): boolean =>
-    status === "existing" || (status === "new" && basis === "name");
+  const isSettled = ({ status, basis, replaces }: PlannedBox): boolean =>
+    status === "existing" || (status === "new" && basis === "name" && replaces === undefined);
   return !isOverfull && omissions.length === 0 && boxes.every(isSettled);
 }

@@ -67,7 +67,7 @@ export function summaryOf({ boxes, arrows }: ImportPlan): string {
 
 /** What the preview says below a box, and whether the user should look at it. */
 export function remarkOn(
-  { status, basis, problem, text }: PlannedBox,
+  { status, basis, problem, text, replaces }: PlannedBox,
   neighbor: string | undefined,
 ): { words: string; isDoubt: boolean } {
   if (status === "existing") return { words: "Already on the board.", isDoubt: false };
@@ -85,5 +85,6 @@ export function remarkOn(
     name: "",
     choice: "",
   }[basis];
-  return { words, isDoubt: words !== "" };
+  const change = replaces === undefined ? "" : `Replaces ${replaces}.`;
+  return { words: `${change} ${words}`.trim(), isDoubt: words !== "" };
 }

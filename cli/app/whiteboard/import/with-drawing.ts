@@ -22,7 +22,15 @@ const GAP = { x: 68, y: 60 };
 const MAX_STRETCH = 1.6;
 
 /** Adds a drawing's boxes and arrows to the sheet. The boxes that are there keep their places. */
-export function withDrawing(text: string, plan: ImportPlan): string {
+export function withDrawing(sheet: string, plan: ImportPlan): string {
+  const replacing = plan.boxes.filter(({ replaces }) => replaces !== undefined);
+  const boxes = plan.boxes.map((box): PlannedBox =>
+    replacing.includes(box) ? { ...box, status: "existing", replaces: undefined } : box,
+  );
+  return withNewParts(applyImport(sheet, { boxes: replacing, arrows: [] }), { ...plan, boxes });
+}
+
+function withNewParts(text: string, plan: ImportPlan): string {
   const added = plan.boxes.filter(({ status }) => status === "new");
   const result = applyImport(text, plan);
   if (result === text) return text;
