@@ -95,6 +95,8 @@ export interface RuleMessage<Args extends readonly unknown[]> {
   readonly isAboutSize?: true;
   /** For what a rule believes: whether that puts a challenge on the user's word. Other beliefs are only listed. */
   readonly isOnTrust?: true;
+  /** For a note: whether it says why the author's own remedy fails, so that it replaces the sentence of the headline. */
+  readonly isCause?: true;
   /** Builds the message's text and its link to a lesson. */
   readonly word: (...args: Args) => Message;
   /** What the whiteboard pins to the design. Every finding with a `skill` needs one. */

@@ -34,7 +34,9 @@ export function headlineOf(
   const own =
     definition.headlines?.[headlineKeyOf(definition, finding.check, finding, id)] ?? title;
   const [ownTitle, ownSentence] = typeof own === "string" ? [own, sentence] : own;
-  return [ownTitle.replace(/^a job/, "A job"), ownSentence.replace(/^a job/, "A job")];
+  const { note } = says;
+  const cause = note && RULE_MESSAGES[note.rule]?.isCause ? messageOf(note).what : ownSentence;
+  return [ownTitle.replace(/^a job/, "A job"), cause.replace(/^a job/, "A job")];
 }
 
 /** The ID of the request that a finding is about, or "". */

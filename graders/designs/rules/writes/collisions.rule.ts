@@ -1,5 +1,6 @@
 import type { Blueprint, Route } from "../../calculate/blueprint.ts";
 import { isDurableWrite } from "../../design/design.ts";
+import { followsCheck } from "../../design/follows-check.ts";
 import { CHANGE_ANSWER, type Message } from "../../text/message.ts";
 import { ask, type AtStep, placeOf, questionAt } from "../ask.ts";
 import { type Finding, gate, since } from "../check.ts";
@@ -17,6 +18,12 @@ const MESSAGES = {
     }),
     headline: () => ["Two rows get the same ID", "The second row overwrites the first."],
     examples: [{ data: "links" }],
+  }),
+  "check-finds-id-free": defineMessage({
+    isCause: true,
+    word: (): Message => ({
+      what: "The check is a separate step, so two servers can both find the ID free, and the second write overwrites the first.",
+    }),
   }),
   "ask-taken-id": defineMessage({
     word: (p: AtStep): Message =>
@@ -51,7 +58,8 @@ function collisions(_: Blueprint, { task, hops }: Route): Finding[] {
     if (id === undefined) return creates ? ask(hop, "id") : [];
     if (DISTINCT_IDS.includes(id) || mode === "insert" || REFUSING_GUARDS.includes(guard))
       return [];
-    const collision = gate({ rule: "id-collision", params: { data: hop.name } }, hop);
+    const note = followsCheck(hop, hops) && { note: { rule: "check-finds-id-free" } as const };
+    const collision = gate({ rule: "id-collision", params: { data: hop.name }, ...note }, hop);
     // A later write of the same data may only repeat the row that the request has created.
     const isFirst = hop === writes.find(({ name }) => name === hop.name);
     if (hop.branch === "rare") return isFirst && mode === "overwrite" ? since(4, [collision]) : [];

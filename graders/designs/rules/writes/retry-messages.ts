@@ -39,6 +39,9 @@ const CAUSES: Readonly<Record<Cause, string>> = {
   "no-param": "Your API takes no idempotency key from the client.",
 };
 
+const CHECKED_TOO_EARLY =
+  "The check is a separate step, so both attempts can check, find nothing and go on.";
+
 const SAME_KEY = {
   hint: "Every attempt must carry the same idempotency key, and the receiver must accept that key only once.",
   lesson: "retries",
@@ -77,9 +80,11 @@ export const RETRY_MESSAGES = {
         },
       }),
     }),
-    headline: (_, step) => [
+    headline: (p, step) => [
       `${step.request} happens twice`,
-      `A reply is lost, and to ${step.to} the retry looks like a new request.`,
+      p.cause === "lookup"
+        ? CHECKED_TOO_EARLY
+        : `A reply is lost, and to ${step.to} the retry looks like a new request.`,
     ],
     examples: [
       { request: "pay", data: "payments", cause: "fresh" },
@@ -142,7 +147,9 @@ export const RETRY_MESSAGES = {
     }),
     headline: (p) => [
       `One call reaches ${p.box} twice`,
-      `A reply is lost, and the retry looks like a new request.`,
+      p.cause === "lookup"
+        ? CHECKED_TOO_EARLY
+        : "A reply is lost, and the retry looks like a new request.",
     ],
     examples: [
       { request: "pay", box: "Bank", consequence: "the money moves twice", cause: "none" },

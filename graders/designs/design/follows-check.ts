@@ -1,0 +1,15 @@
+import { type Hop, stepsBefore } from "./design.ts";
+import { isSameTable } from "./own-values.ts";
+
+/** Whether a server looks at a table in a step of its own, without a lock, before it writes there. */
+export function followsCheck(write: Hop, hops: readonly Hop[]): boolean {
+  const { guard, key } = write.attributes;
+  if (guard === "check" || key === "lookup") return true;
+  return stepsBefore(write, hops).some(
+    (it) =>
+      it.verb === "read" &&
+      it.from === write.from &&
+      it.attributes.guard === undefined &&
+      isSameTable(it, write),
+  );
+}

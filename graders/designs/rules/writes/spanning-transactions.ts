@@ -1,0 +1,37 @@
+import type { Route } from "../../calculate/blueprint.ts";
+import { chainOf, type Hop, isLocal, stepsBefore } from "../../design/design.ts";
+import type { Message } from "../../text/message.ts";
+import type { Finding } from "../check.ts";
+import { defineMessage } from "../rule.ts";
+
+export const SPANNING_TRANSACTION_MESSAGES = {
+  "transaction-across-systems": defineMessage({
+    isCause: true,
+    word: (p: { box: string; other: string }): Message => ({
+      what: `A transaction cannot span ${p.box} and ${p.other}. Each commits by itself, so a crash can still come between the two.`,
+    }),
+    examples: [{ box: "Tweets DB", other: "Kafka" }],
+  }),
+};
+
+/** Adds a note to a crash between two steps that the author has joined in a transaction across two systems. */
+export function withSpanningTransaction({ hops }: Route, finding: Finding): Finding {
+  if (finding.isQuestion === true || finding.note !== undefined) return finding;
+  const leading = hops.filter(({ line }) => line === finding.line).flatMap(chainOf);
+  for (const second of hops) {
+    const first = joinedElsewhere(second, hops);
+    if (first === undefined || !(leading.includes(first) || leading.includes(second))) continue;
+    const params = { box: first.to.name, other: second.to.name };
+    return { ...finding, note: { rule: "transaction-across-systems", params } };
+  }
+  return finding;
+}
+
+/** The step whose transaction a step claims to join, if its caller has written only to other systems. */
+function joinedElsewhere(hop: Hop, hops: readonly Hop[]): Hop | undefined {
+  if (hop.attributes.commit !== "together") return undefined;
+  const effects = stepsBefore(hop, hops).filter(
+    (it) => it.from === hop.from && !isLocal(it) && ["write", "send", "call"].includes(it.verb),
+  );
+  return effects.some(({ to }) => to === hop.to) ? undefined : effects.at(-1);
+}
