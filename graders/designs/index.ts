@@ -280,7 +280,8 @@ export {
 
 export { computedFindings, isJudgment } from "./walk-through/evidence.ts";
 export { judgeLevel } from "./walk-through/level/judge-level.ts";
-export type { Level, LevelVerdict } from "./walk-through/level/level.ts";
+export type { Debrief, Level, LevelVerdict } from "./walk-through/level/level.ts";
+export { rerunOn } from "./walk-through/level/rerun.ts";
 export { judgeGuess } from "./walk-through/judge-guess.ts";
 export { interviewPart, layoutOf } from "./walk-through/layout.ts";
 export { type Place, scriptTimeline, type Timeline } from "./walk-through/timeline.ts";

@@ -24,20 +24,23 @@ const BLOCKS = new Set([
 /**
  * Runs on `fixed` the schedule that shows a finding of its weakened copy. Undefined unless a complete search proves that
  * no other schedule breaks `fixed` there.
+ * @param lineIn the line in `fixed` of a step of `weak`, if lines have moved
  */
 export function findBlocked(
   fixed: Blueprint,
   weak: Blueprint,
   finding: LocatedFinding,
+  lineIn: (line: number) => number | undefined = (line) => line,
 ): BlockedReplay | undefined {
-  const scenarios = [...scenariosFor(fixed, finding, true)];
+  const line = finding.line && lineIn(finding.line);
+  const scenarios = [...scenariosFor(fixed, { ...finding, line }, true)];
   for (const [at, weakScenario] of [...scenariosFor(weak, finding)].entries()) {
     const scenario = scenarios[at];
     if (scenario === undefined || weakScenario === undefined) continue;
     const failure = shortestFailure(weakScenario);
     if (typeof failure === "string") continue;
     if (shortestFailure(scenario) !== "safe") return undefined;
-    const replay = scenario.replayOf(follow(scenario, failure));
+    const replay = scenario.replayOf(follow(scenario, scheduleOf(failure, lineIn)));
     const blockedAt = blockingIndex(replay.steps);
     const step = replay.steps[blockedAt];
     return step && { ...replay, blockedAt, line: step.line };
@@ -45,11 +48,23 @@ export function findBlocked(
   return undefined;
 }
 
-/** Runs a scenario to its end, in the order of another run. A move that the other run lacks is taken when it is due. */
-function follow(scenario: Scenario, other: readonly AnyMove[]): AnyMove[] {
+/** The first action of each move of a run, without the steps that the fixed design no longer has. */
+function scheduleOf(
+  run: readonly AnyMove[],
+  lineIn: (line: number) => number | undefined,
+): Action[] {
   // An early acknowledgment is the flaw itself, so the fixed design cannot follow it.
   const isScheduled = ({ rule }: Action): boolean => rule !== "replay-acknowledges";
-  const schedule = other.flatMap(({ event }) => event.slice(0, 1)).filter(isScheduled);
+  const actions = run.flatMap(({ event }) => event.slice(0, 1)).filter(isScheduled);
+  return actions.flatMap((action) => {
+    const line = lineIn(action.line);
+    return line === undefined && !isCrash(action) ? [] : { ...action, line: line ?? action.line };
+  });
+}
+
+/** Runs a scenario to its end, in the order of another run. A move that the other run lacks is taken when it is due. */
+function follow(scenario: Scenario, other: readonly Action[]): AnyMove[] {
+  const schedule = [...other];
   const run: AnyMove[] = [];
   let moves = scenario.movesFrom(scenario.start);
   while (moves[0] !== undefined) {

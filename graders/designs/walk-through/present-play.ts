@@ -5,7 +5,6 @@ import type { Measured } from "../render/figures/measure.ts";
 import { findReplay } from "../replay/find-replay.ts";
 import type { ReportedFinding } from "../review/advice/findings.ts";
 import { scenarioBehind } from "../review/verdict/tested-scenarios.ts";
-import { whatIf } from "../review/verdict/what-if.ts";
 import { statementOf } from "../review/wording/word.ts";
 import { setField } from "../sheet/document/front-matter-fields.ts";
 import { STAGE_FIELD } from "../sheet/document/slots.ts";
@@ -17,6 +16,7 @@ import { diagramToShow } from "./focus.ts";
 import type { Judged } from "./judge-draft.ts";
 import { type InterviewPart, interviewPart } from "./layout.ts";
 import { monthlyDollars } from "./judge-sheet.ts";
+import { latenciesIn } from "./latencies.ts";
 import { buildLevel, whyUnsolvedBy } from "./level/build-level.ts";
 import { listChanges } from "./list-changes.ts";
 import type { Play, Scene, StageScene } from "./play-script.ts";
@@ -29,7 +29,6 @@ import type {
   Assumed,
   Change,
   Chapter,
-  RequestLatency,
   Stage,
   TitledText,
   WalkThrough,
@@ -58,14 +57,6 @@ export function presentPlay({ root, start, stages, ending, expectations }: Play)
     expectations: textOf(expectations),
     modelAnswer: partOf("answer"),
   };
-}
-
-export function latenciesIn({ calculation }: Judged): RequestLatency[] {
-  return whatIf(calculation, {}).paths.flatMap(({ request, latency, overloadedBy }) => {
-    if (request === null || latency === undefined) return [];
-    const { ms, limitMs } = latency;
-    return { request, ms: Math.round(ms), limitMs, isOverloaded: overloadedBy !== undefined };
-  });
 }
 
 function stageOf(stage: StageScene, before: Scene, stages: readonly StageScene[]): Stage {

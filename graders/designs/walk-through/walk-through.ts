@@ -2,6 +2,7 @@ import type { ReportedFinding } from "../review/advice/findings.ts";
 import type { BoxVerdict } from "../review/verdict/design-verdict.ts";
 import type { Scenario } from "../calculate/scenario.ts";
 import type { Kind } from "../quantity/dimension.ts";
+import type { RequestLatency } from "./latencies.ts";
 import type { Level } from "./level/level.ts";
 import type { Place, Timeline } from "./timeline.ts";
 
@@ -119,14 +120,6 @@ export interface Assumed {
   readonly label: string;
   readonly value: string;
   readonly usual: string;
-}
-
-export interface RequestLatency {
-  readonly request: string;
-  readonly ms: number;
-  readonly limitMs: number;
-  /** Whether the request waits for an overloaded box, which makes `ms` only a lower bound. */
-  readonly isOverloaded: boolean;
 }
 
 export type Change =

@@ -9,7 +9,7 @@ import type { Judged } from "../../walk-through/judge-draft.ts";
 import type { FixScene, Scene, StageScene } from "../../walk-through/play-script.ts";
 import { monthlyDollars } from "../../walk-through/judge-sheet.ts";
 import { faultKey } from "../../walk-through/level/faults.ts";
-import { latenciesIn } from "../../walk-through/present-play.ts";
+import { latenciesIn } from "../../walk-through/latencies.ts";
 import {
   type DirectiveName,
   lineOfDirective,

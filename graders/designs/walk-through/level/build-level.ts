@@ -1,20 +1,21 @@
 import { failuresOf } from "../../review/agenda/failures.ts";
-import { statementOf } from "../../review/wording/word.ts";
 import { diagramAt } from "../../sheet/edit/read-board.ts";
 import { modelAnswer } from "../../sheet/model-answer.ts";
-import { harmIn, stateAfter } from "../../stage-script/take-turn.ts";
 import { draftSheet } from "../draft-sheet.ts";
 import type { Draft } from "../draft.ts";
 import { incidentsOf } from "../focus.ts";
 import { monthlyDollars } from "../judge-sheet.ts";
 import type { FixScene, Scene, StageScene } from "../play-script.ts";
 import { valuesOf } from "../script.ts";
+import { knownFixes } from "./debrief.ts";
 import { type Fault, faultKey, faultsOf } from "./faults.ts";
 import { levelVerdict } from "./judge-level.ts";
 import { usualWords } from "./level-words.ts";
 import type { Criteria, Level } from "./level.ts";
-import { attributesIn, dutiesOf, hasDuty, isReductionOf, isSameShape, shapeOf } from "./shape.ts";
-import { splitSteps, splitTables } from "./withhold.ts";
+import { looseEndsOf } from "./loose-ends.ts";
+import { refutationOf } from "./refutations.ts";
+import { dutiesOf, hasDuty, isReductionOf, isSameShape, shapeOf } from "./shape.ts";
+import { keylessLabels, splitSteps, splitTables } from "./withhold.ts";
 
 /** A budget leaves this much room above our cost, and above the most expensive fix that works. */
 const BUDGET_RATIOS = { ours: 2, listed: 1.1 };
@@ -51,11 +52,16 @@ export function buildLevel(stage: StageScene, stages: readonly StageScene[]): Le
       api: modelAnswer(system).api,
       tables: splitTables(stage),
       steps: splitSteps(stage),
+      keyless: keylessLabels(splitSteps(stage)),
     },
     criteria,
+    known: knownFixes(stage, workingFixes(stage)),
   };
   const missed = wrongFixes(stage).filter((fix) => levelVerdict(byRules, fix.judged).isSolved);
-  const refuted = missed.flatMap((fix) => refutationOf(fix, stage));
+  const others = [stage, ...workingFixes(stage)].map((it) => it.judged);
+  const refuted = wrongFixes(stage)
+    .filter((fix) => missed.includes(fix) || fix.findings.length === 0)
+    .flatMap((fix) => refutationOf(fix, others, missed.includes(fix)));
   const level = { ...byRules, criteria: { ...criteria, refuted } };
   for (const scene of [stage, ...missed])
     if (levelVerdict(level, scene.judged).isSolved)
@@ -173,6 +179,7 @@ function criteriaOf(stage: StageScene, stages: readonly StageScene[]): Criteria 
     ],
     laterRules: later.filter((rule) => !BROAD_RULES.has(rule)),
     refuted: [],
+    excused: [...new Set([judged, ...working].flatMap(looseEndsOf).map(({ key }) => key))],
     duties: dutiesOf(judged).filter((duty) => working.every((it) => hasDuty(it, duty))),
     newData: dutiesOf(stage.kept.judged)
       .filter(({ kind, name }) => kind === "write" && !hops.some((it) => it.name === name))
@@ -185,22 +192,6 @@ function criteriaOf(stage: StageScene, stages: readonly StageScene[]): Criteria 
     reductions: working.map(shapeOf).filter((it) => isReductionOf(start, it)),
     playsIncidents: incidentsOf(section).length > 0,
   };
-}
-
-/** Tells a wrong fix that no rule fails by the attributes that only this fix has. */
-function refutationOf(
-  { judged, script, findings }: FixScene,
-  stage: StageScene,
-): Criteria["refuted"] {
-  const harmless = new Set(workingFixes(stage).flatMap((it) => attributesIn(it.judged)));
-  const before = attributesIn(stage.judged);
-  const attributes = attributesIn(judged).filter((it) => !harmless.has(it) && !before.includes(it));
-  const harm = script && harmIn(script.program, stateAfter(script.program, script.run));
-  const events = script?.run.map(
-    ({ actor, text }) => `${script.program.actors[actor]?.name} ${text}.`,
-  );
-  const why = harm ? `${harm} ${events?.join(" ")}` : findings[0] && statementOf(findings[0]);
-  return attributes.length === 0 || why === undefined ? [] : [{ attributes, why }];
 }
 
 /** Rounded up to two digits, as the goal states it. */

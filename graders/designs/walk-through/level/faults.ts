@@ -68,3 +68,8 @@ export function goalBlockedBy(
     isQuestion === true && check !== "sizes" && (finding.topic ?? "steps") !== "steps";
   return isDetail ? undefined : goal;
 }
+
+/** Whether a fault belongs to a later stage, or to a whole design. */
+export function isLaterOrFormal({ worst: { rule } }: Fault, { laterRules }: Criteria): boolean {
+  return FORMALITIES.has(rule) || laterRules.includes(rule);
+}

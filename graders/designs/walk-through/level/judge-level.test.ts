@@ -1,31 +1,11 @@
 import { describe, expect, test } from "vitest";
-import { PACKAGE_ROOT } from "../../../files/package-root.ts";
-import { renderBlank } from "../../../worksheets/render-markdown.ts";
-import { loadSystem } from "../../authoring/open/load-system.ts";
-import { findSystem } from "../../authoring/open/open-system.ts";
 import { solvingShortcuts } from "../../authoring/verify/level-shortcuts.ts";
-import { readWalkThroughFile } from "../../task/read-definition-file.ts";
 import type { Draft } from "../draft.ts";
 import { judgeSheet } from "../judge-sheet.ts";
-import { type Play, playScript, type StageScene } from "../play-script.ts";
-import { buildLevel, levelSheet, whyUnsolvedBy, workingFixes, wrongFixes } from "./build-level.ts";
-import { judgeLevel } from "./judge-level.ts";
-import type { Level } from "./level.ts";
+import type { StageScene } from "../play-script.ts";
+import { levelSheet, whyUnsolvedBy, workingFixes, wrongFixes } from "./build-level.ts";
+import { levelsOf } from "../../../fixtures/level-board.ts";
 import { dutiesOf } from "./shape.ts";
-
-function levelsOf(slug: string) {
-  const system = loadSystem(PACKAGE_ROOT, slug);
-  const text = readWalkThroughFile(findSystem(PACKAGE_ROOT, slug))!;
-  const { stages } = playScript(text, system, system.design!, renderBlank) as Play;
-  return stages.map((stage) => {
-    const level = buildLevel(stage, stages) as Level;
-    return {
-      stage,
-      level,
-      judge: (sheet: string) => judgeLevel(stage.judged.subject, level, sheet),
-    };
-  });
-}
 
 const LEVELS = levelsOf("uber");
 const TWITTER = levelsOf("twitter");
@@ -143,18 +123,6 @@ test("a fix that works says so if, and only if, making it does not solve the lev
   const solves = fixes.map(({ judged }) => judge(levelSheet(stage, judged.draft)).isSolved);
   expect(solves).toContain(false);
   expect(fixes.map((fix) => whyUnsolvedBy(fix, stage, level) === undefined)).toEqual(solves);
-});
-
-test.for([
-  ["", true],
-  ["[ttl=20s]", false],
-] as const)("a new cache that is filled with %j gets a caveat: %s", ([ttl, hasCaveat]) => {
-  const { stage, judge } = TWITTER[1]!;
-  const sheet = levelSheet(stage, stage.kept.judged.draft)
-    .replace(/.*Tweet service-\)Tweet cache.*\n/, "")
-    .replace(/(?<=-\).*: write tweets).*/g, ` ${ttl}`);
-  const { isSolved, goals } = judge(sheet);
-  expect([isSolved, goals[1]!.detail !== undefined]).toEqual([true, hasCaveat]);
 });
 
 test("marking a row as done is a duty of its own, beside writing that row", () => {

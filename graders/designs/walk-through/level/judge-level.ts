@@ -12,19 +12,35 @@ import { statementOf } from "../../review/wording/word.ts";
 import { comparisonOf, familyOf } from "../../rules/look-up.ts";
 import { NO_DESIGN } from "../../sheet/document/read-design-parts.ts";
 import { type JudgedSheet, judgeSheet, monthlyDollars } from "../judge-sheet.ts";
+import { debriefOf } from "./debrief.ts";
 import { type Fault, faultsOf, goalBlockedBy } from "./faults.ts";
-import { LEVEL_WORDS, lostDutyText, noExpiryText } from "./level-words.ts";
+import { LEVEL_WORDS, lostDutyText } from "./level-words.ts";
 import type { Criteria, Level, LevelGoal, LevelVerdict } from "./level.ts";
-import { attributesIn, type Duty, hasDuty, isReductionOf, isSameShape, shapeOf } from "./shape.ts";
+import { looseEndsOf } from "./loose-ends.ts";
+import { isRefuted } from "./refutations.ts";
+import { type Duty, hasDuty, isReductionOf, isSameShape, shapeOf } from "./shape.ts";
+import { withUnstatedKeys } from "./unstated-keys.ts";
 import { withWithheld, withWrittenSteps } from "./withhold.ts";
 
 /** Judges a worksheet by one level's goals. `subject` is that of the level's own worksheet. Pure. */
 export function judgeLevel(subject: Subject, level: Level, sheet: string): LevelVerdict {
-  const written = withWrittenSteps(sheet, level.withheld);
-  const design = judgeSheet(subject, written, level.criteria.playsIncidents, (text) =>
+  const design = judgeDesignOf(subject, level, sheet);
+  const verdict = levelVerdict(level, design);
+  if (!verdict.isSolved) return verdict;
+  const debrief = debriefOf(level.known, level.criteria, design);
+  const isOurs = (): boolean =>
+    verdict.dollarsPerMonth === level.ourDollarsPerMonth &&
+    isSameShape(shapeOf(design), shapeOf(judgeDesignOf(subject, level, level.solvedSheet)));
+  const sameAs = debrief.sameAs ?? (isOurs() ? level.known.ours.id : undefined);
+  return { ...verdict, debrief: { ...debrief, sameAs } };
+}
+
+/** Judges a level's worksheet as a whole design, with the parts that the level withholds. */
+export function judgeDesignOf(subject: Subject, level: Level, sheet: string): JudgedSheet {
+  const written = withWrittenSteps(withUnstatedKeys(sheet, level), level.withheld);
+  return judgeSheet(subject, written, level.criteria.playsIncidents, (text) =>
     withWithheld(text, level.withheld),
   );
-  return levelVerdict(level, design);
 }
 
 export function levelVerdict(level: Level, design: JudgedSheet): LevelVerdict {
@@ -39,10 +55,20 @@ export function levelVerdict(level: Level, design: JudgedSheet): LevelVerdict {
   const dollarsPerMonth = monthlyDollars(design);
   const isInBudget = dollarsPerMonth <= (maxDollarsPerMonth ?? Infinity);
   const lost = lostDuty(criteria, design);
-  const unsolved =
-    design.verdict.isComputed && lost?.kind !== "request"
-      ? (whyNot("problem") ?? whyUnproven(criteria, design) ?? whyOnlyHidden(criteria, design))
-      : LEVEL_WORDS.unchecked;
+  const looseEnds = looseEndsOf(design).filter(({ key }) => !criteria.excused.includes(key));
+  const whyLoose = (id: LevelGoal["id"]): string | undefined =>
+    looseEnds.find(({ goal }) => goal === id)?.why;
+  const whyUnsolved = (): string | undefined => {
+    const failure = whyNot("problem");
+    const refuted = criteria.refuted.find(
+      (it) => (it.passesRules || failure !== undefined) && isRefuted(design, it),
+    );
+    if (failure !== undefined) return refuted?.passesRules === false ? refuted.why : failure;
+    const doubt = whyUnproven(criteria, design);
+    return doubt ?? refuted?.why ?? whyLoose("problem") ?? whyOnlyHidden(criteria, design);
+  };
+  const isCheckable = design.verdict.isComputed && lost?.kind !== "request";
+  const unsolved = isCheckable ? whyUnsolved() : LEVEL_WORDS.unchecked;
   // A line that kata cannot read may well do the duty.
   const isUnread =
     design.verdict.problems.length + design.calculation.blueprint.design.proposals.length > 0;
@@ -50,19 +76,18 @@ export function levelVerdict(level: Level, design: JudgedSheet): LevelVerdict {
     lost && !isUnread ? lostDutyText(lost) : (whyNot("intact") ?? (lost && lostDutyText(lost)));
   const bill = `Now ${dollars(dollarsPerMonth)}.`;
   const budget = `Stay under ${dollars(maxDollarsPerMonth ?? 0)} a month`;
-  const intact = goalOf("intact", LEVEL_WORDS.intact, broken);
+  const intact = goalOf("intact", LEVEL_WORDS.intact, broken ?? whyLoose("intact"));
   const cost = { id: "cost", text: budget, isMet: isInBudget, detail: bill } as const;
   const goals =
     criteria.checks.length === 0
       ? [isInBudget && unsolved !== undefined ? goalOf("cost", budget, unsolved) : cost, intact]
       : [goalOf("problem", level.goal, unsolved), intact, ...(maxDollarsPerMonth ? [cost] : [])];
-  const isSolved = goals.every(({ isMet }) => isMet);
   return {
-    isSolved,
-    goals: isSolved
-      ? goals.with(goals.indexOf(intact), { ...intact, detail: caveatOf(criteria, design) })
-      : goals,
+    isSolved: goals.every(({ isMet }) => isMet),
+    goals,
     ...reviewOf(design, faults, hasAdded),
+    looseLine: looseEnds.find(({ why }) => goals.some(({ detail }) => detail === why))?.line,
+    debrief: undefined,
     dollarsPerMonth,
     ourDollarsPerMonth,
     calculation: design.calculation,
@@ -122,18 +147,6 @@ function atStepToEdit(finding: ReportedFinding, { hops }: Blueprint): ReportedFi
   return { ...finding, line: call.cachedReplyLine, box: call.from.name };
 }
 
-/** Points out a cache that the learner has added, and whose entries neither expire nor get updated. */
-function caveatOf({ start }: Criteria, { calculation }: JudgedSheet): string | undefined {
-  const added = calculation.blueprint.hops.filter(
-    ({ to }) => to.kind === "cache" && !(`box ${to.name}` in start),
-  );
-  const isRefreshed = added.some(
-    ({ verb, branch, stated, attributes }) =>
-      (stated ?? attributes).ttl !== undefined || (verb === "write" && branch !== "miss"),
-  );
-  return added[0] && !isRefreshed ? noExpiryText(added[0].to.name) : undefined;
-}
-
 /** Why the absence of a finding proves nothing: the check has not run, or has taken the learner's word. */
 function whyUnproven(criteria: Criteria, design: JudgedSheet): string | undefined {
   const { challenges, checks } = design.verdict;
@@ -146,10 +159,7 @@ function whyUnproven(criteria: Criteria, design: JudgedSheet): string | undefine
     .filter(({ id, state }) => state === "on-your-word" && criteria.challenges.includes(id))
     .flatMap(({ reasons }) => reasons)
     .find(({ rule }) => !criteria.tolerated.includes(rule));
-  if (doubt !== undefined) return `Not verified: ${statementOf(doubt)}`;
-  const stated = attributesIn(design);
-  return criteria.refuted.find(({ attributes }) => attributes.every((it) => stated.includes(it)))
-    ?.why;
+  return doubt && `Not verified: ${statementOf(doubt)}`;
 }
 
 /** Deleting and resizing can silence most rules, so such an edit counts only if it is a listed fix. */

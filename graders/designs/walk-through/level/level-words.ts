@@ -1,4 +1,5 @@
 import { familyOf } from "../../rules/look-up.ts";
+import type { ColumnValue } from "../../task/column-values.ts";
 import type { Duty } from "./shape.ts";
 
 /** The goal and the hint of a stage whose author has written none, by the family of its check. */
@@ -48,9 +49,18 @@ export const LEVEL_WORDS = {
   onlyRemoved: "Deleting only hides this problem. Show what the design does instead.",
 } as const;
 
-export function noExpiryText(cache: string): string {
-  return `Nothing expires or updates the entries in ${cache}. An interviewer will ask for a TTL or invalidation.`;
-}
+export const LOOSE_END_WORDS = {
+  frozenCache: (data: string, box: string): string =>
+    `No step expires, updates or deletes \`${data}\` in ${box}, so readers can get an old copy forever.`,
+  unmarkedRows: (data: string, entry: ColumnValue | undefined): string =>
+    entry === undefined
+      ? `Your job looks for pending rows of \`${data}\`, but no step marks a row as pending, so it finds nothing.`
+      : `Your job looks for rows of \`${data}\` with \`${entry.column} = ${entry.value}\`, but no step sets that value, so it finds nothing.`,
+  unfinishedRows: (data: string): string =>
+    `No step marks a row of \`${data}\` as done or deletes it, so every run of your job repeats the work for all rows.`,
+  unhandledDuplicate: (data: string): string =>
+    `The check is a separate step, so two servers can both find the ID free. One insert into \`${data}\` then fails, and it does not say what happens on a duplicate.`,
+} as const;
 
 export function lostDutyText({ kind, name }: Duty): string {
   return {

@@ -2,6 +2,7 @@ import type { Calculation } from "../../calculate/calculation.ts";
 import type { ReportedFinding } from "../../review/advice/findings.ts";
 import type { OpenItem } from "../../review/agenda/open-items.ts";
 import type { JudgedSheet } from "../judge-sheet.ts";
+import type { RequestLatency } from "../latencies.ts";
 import type { Duty, Shape } from "./shape.ts";
 
 /** A stage that the learner fixes on the board. It is plain data. */
@@ -19,6 +20,7 @@ export interface Level {
   readonly maxDollarsPerMonth: number | undefined;
   readonly withheld: Withheld;
   readonly criteria: Criteria;
+  readonly known: KnownFixes;
 }
 
 /** The parts of our answer that the worksheet leaves out, and that the judge takes as given. */
@@ -33,6 +35,8 @@ export interface Withheld {
     /** The step's diagram, if it hides the logic that the level teaches. Once that diagram is edited, kata asks instead. */
     diagram?: readonly string[] | undefined;
   }[];
+  /** The labels, as shown, of the writes that have no idempotency key. */
+  readonly keyless: readonly string[];
 }
 
 /** What the judge has learned from the stage and its listed fixes. Faults are named by their keys. */
@@ -46,8 +50,9 @@ export interface Criteria {
   /** The other faults and doubts of the start and of the working fixes. */
   readonly tolerated: readonly string[];
   readonly laterRules: readonly string[];
-  /** The attributes of each wrong fix that only a script or the author refutes. */
-  readonly refuted: readonly { readonly attributes: readonly string[]; readonly why: string }[];
+  readonly refuted: readonly Refutation[];
+  /** The keys of the loose ends that the start or a working fix has. */
+  readonly excused: readonly string[];
   /** The requests and effects that the start and all working fixes share. */
   readonly duties: readonly Duty[];
   /** The data that our fix adds. A design that reads such data must also write it. */
@@ -60,11 +65,62 @@ export interface Criteria {
   readonly playsIncidents: boolean;
 }
 
+/** A wrong fix that only a script or the author refutes. */
+export interface Refutation {
+  /** The attributes that only this fix has. */
+  readonly traits: readonly string[];
+  readonly why: string;
+  /** Whether the rules miss it. Otherwise it only words their failure. */
+  readonly passesRules: boolean;
+}
+
+export interface TechniqueText {
+  readonly name: string;
+  readonly meaning: string;
+  readonly tradeOff: string;
+}
+
+/** A listed fix, as far as it takes to recognize it under other names. */
+export interface FixSummary {
+  readonly id: string;
+  readonly parts: readonly string[];
+  /** The attributes that it adds. */
+  readonly attributes: readonly string[];
+}
+
+/** The designs with which a learner's fix is compared. */
+export interface KnownFixes {
+  /** The techniques of the start, each with its step. */
+  readonly startTechniques: readonly string[];
+  /** The names of the techniques that can solve the stage's problem, the most direct first. */
+  readonly remedies: readonly string[];
+  readonly listed: readonly FixSummary[];
+  readonly ours: {
+    readonly id: string;
+    readonly technique: TechniqueText | undefined;
+    readonly latencies: readonly RequestLatency[];
+    readonly faults: readonly string[];
+  };
+}
+
+/** How a fix that solves a level compares with ours. */
+export interface Debrief {
+  /** The main technique that each fix adds, if kata recognizes one. */
+  readonly technique: TechniqueText | undefined;
+  readonly ourTechnique: TechniqueText | undefined;
+  /** The ID of the listed fix that has the same steps. */
+  readonly sameAs: string | undefined;
+  /** The failures that only the learner's design has. */
+  readonly avoided: readonly string[];
+  /** The requests whose latencies differ. */
+  readonly latencies: readonly { label: string; ms: number; ourMs: number }[];
+}
+
 export interface LevelGoal {
   readonly id: "problem" | "intact" | "cost";
   readonly text: string;
   readonly isMet: boolean;
-  /** Why the goal is not met, or what a solved level has let pass. The cost goal always states the current cost. */
+  /** Why the goal is not met. The cost goal always states the current cost. */
   readonly detail?: string | undefined;
 }
 
@@ -74,6 +130,10 @@ export interface LevelVerdict {
   /** The stage's problem, and what the learner's edit broke or left unclear. */
   readonly findings: readonly ReportedFinding[];
   readonly items: readonly OpenItem[];
+  /** The step whose fix is incomplete, if that is all that keeps a goal from being met. */
+  readonly looseLine: number | undefined;
+  /** Only for a solved level. */
+  readonly debrief: Debrief | undefined;
   readonly dollarsPerMonth: number;
   readonly ourDollarsPerMonth: number;
   /** What the findings rest on, for loads and replays. */

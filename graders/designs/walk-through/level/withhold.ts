@@ -59,8 +59,23 @@ export function splitSteps({ section, judged }: StageScene): Withheld["steps"] {
   });
 }
 
-/** Restores the hidden attributes of the steps that the learner has not edited. */
-export function withWrittenSteps(sheet: string, { steps }: Withheld): string {
+/** The labels, as shown, of the steps that hide only that they have no idempotency key. */
+export function keylessLabels(steps: Withheld["steps"]): string[] {
+  return steps.filter(hidesOnlyKey).map(({ shown }) => shown.replace(/^[^:]*: */, ""));
+}
+
+function hidesOnlyKey({ shown, written }: Withheld["steps"][number]): boolean {
+  const pairsIn = (line: string): string[] =>
+    messageIn(line).parts.flatMap(({ pairs = [] }) => pairs.map((it) => it.join("=")));
+  const hidden = pairsIn(written).filter((it) => !pairsIn(shown).includes(it));
+  const [first, ...others] = messageIn(written).parts;
+  const isOneWrite = others.length === 0 && first?.words.startsWith("write ") === true;
+  return isOneWrite && hidden.join() === "key=none";
+}
+
+/** Restores the hidden attributes of the steps that the learner has not edited, except for a write's missing key. */
+export function withWrittenSteps(sheet: string, withheld: Withheld): string {
+  const steps = withheld.steps.filter((it) => !hidesOnlyKey(it));
   const whole = restored(sheet, steps);
   const unindented = whole.replace(/\s*\n\s*/g, "\n");
   const isUnedited = (diagram: readonly string[]): boolean =>

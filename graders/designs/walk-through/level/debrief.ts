@@ -1,0 +1,149 @@
+import { chainOf, type Hop, stepOf } from "../../design/design.ts";
+import { failuresOf } from "../../review/agenda/failures.ts";
+import { TECHNIQUES } from "../../review/challenges/technique-table.ts";
+import { techniquesIn } from "../../review/challenges/techniques-in.ts";
+import { challengesOf } from "../../task/default-challenges.ts";
+import type { JudgedSheet } from "../judge-sheet.ts";
+import { latenciesIn } from "../latencies.ts";
+import { fixId } from "../section-id.ts";
+import type { FixScene, StageScene } from "../play-script.ts";
+import { faultsOf, isLaterOrFormal } from "./faults.ts";
+import type { Criteria, Debrief, FixSummary, KnownFixes, TechniqueText } from "./level.ts";
+import { attributesIn } from "./shape.ts";
+
+/** A smaller difference between two latencies would not decide anything. */
+const NOTABLE_RATIO = 1.1;
+const MAX_LISTED = 2;
+
+/** The checks of a stage about load. A stage about the bill has no check. */
+const LOAD_CHECKS = new Set(["peak", "hotKey", "latency", "shardKeys", "coldCache", "cost"]);
+/** What a technique prevents that takes load off a box, and the other techniques that do so. */
+const LOAD_TOPICS = ["hotKey", "load", "list-never-written", "files-in-database", "needless-wait"];
+const LOAD_TECHNIQUES = ["in-memory store", "sharding"];
+/** Challenges list these, but a design can gain them in passing. */
+const INCIDENTAL = ["replication", "sharding", "timeout", "object storage"];
+
+/** What a level keeps of its start and its working fixes, to compare a learner's fix with them. */
+export function knownFixes(stage: StageScene, working: readonly FixScene[]): KnownFixes {
+  const { judged, kept } = stage;
+  const [parts, attributes] = [partsOf(judged), attributesIn(judged)];
+  const listed = working.map((fix): FixSummary => ({
+    id: fixId(fix.section),
+    parts: partsOf(fix.judged),
+    attributes: attributesIn(fix.judged).filter((it) => !attributes.includes(it)),
+  }));
+  const search = { startTechniques: usesOf(judged), remedies: remediesFor(stage) };
+  return {
+    ...search,
+    // A fix that changes only a table or a size cannot be told by its steps.
+    listed: listed.filter((it) => it.attributes.length > 0 || it.parts.join() !== parts.join()),
+    ours: {
+      id: fixId(kept.section),
+      technique: addedTechnique(kept.judged, search),
+      latencies: latenciesIn(kept.judged),
+      faults: faultsOf(kept.judged).map(({ key }) => key),
+    },
+  };
+}
+
+/** Compares a design that solves a level with the listed fixes. */
+export function debriefOf(known: KnownFixes, criteria: Criteria, design: JudgedSheet): Debrief {
+  const { ours } = known;
+  return {
+    technique: addedTechnique(design, known),
+    ourTechnique: ours.technique,
+    sameAs: sameFix(known.listed, design)?.id,
+    avoided: avoidedFaults(known, criteria, design),
+    latencies: latenciesIn(design).flatMap(({ request, ms, isOverloaded }) => {
+      const our = ours.latencies.find((it) => it.request === request);
+      if (our === undefined || isOverloaded || our.isOverloaded) return [];
+      const isNotable = Math.max(ms, our.ms) >= NOTABLE_RATIO * Math.min(ms, our.ms) + 1;
+      const label = design.subject.task.requests[request]?.label ?? request;
+      return isNotable ? { label, ms, ourMs: our.ms } : [];
+    }),
+  };
+}
+
+/** The one listed fix whose steps and attributes a design has. */
+function sameFix(listed: readonly FixSummary[], design: JudgedSheet): FixSummary | undefined {
+  const [parts, attributes] = [partsOf(design).join(), attributesIn(design)];
+  const [best, next] = listed
+    .filter((it) => it.parts.join() === parts)
+    .filter((it) => it.attributes.every((own) => attributes.includes(own)))
+    .toSorted((a, b) => b.attributes.length - a.attributes.length);
+  return best?.attributes.length === next?.attributes.length ? undefined : best;
+}
+
+/** The headlines of the failures that the level lets pass, and that our fix does not have. */
+function avoidedFaults({ ours }: KnownFixes, criteria: Criteria, design: JudgedSheet): string[] {
+  const { subject, calculation } = design;
+  const own = faultsOf(design)
+    .filter((it) => !ours.faults.includes(it.key) && !isLaterOrFormal(it, criteria))
+    .filter(({ finding, worst }) => !finding.isQuestion && worst.part === undefined)
+    .map(({ worst }) => worst)
+    .filter(({ check }) => check !== "cost");
+  return failuresOf(subject.system.design ?? subject.task, calculation.blueprint, own)
+    .slice(0, MAX_LISTED)
+    .map(({ headline, sentence }) => `${headline}. ${sentence}`);
+}
+
+/** The names of the techniques that can solve a stage's problem, the most direct first. */
+function remediesFor({ findings, judged }: StageScene): string[] {
+  const isAboutLoad = findings.every(({ check }) => LOAD_CHECKS.has(check));
+  const topics: string[] = findings.flatMap(({ rule, topic = rule }) => [rule, topic]);
+  if (isAboutLoad) topics.push(...LOAD_TOPICS);
+  const ofChallenges = challengesOf(judged.subject.task)
+    .filter(({ id }) => findings.some(({ challenge }) => challenge === id))
+    .flatMap(({ techniques }) => techniques);
+  const direct = TECHNIQUES.filter(({ prevents }) => prevents.some((it) => topics.includes(it)));
+  const listed = TECHNIQUES.filter(
+    ({ name, terms }) =>
+      !INCIDENTAL.includes(name) && terms.some((it) => ofChallenges.includes(it)),
+  );
+  const names = new Set([
+    ...direct.map(({ name }) => name),
+    ...(isAboutLoad ? LOAD_TECHNIQUES : []),
+    ...listed.map(({ name }) => name),
+  ]);
+  // Many other techniques are built from a queue.
+  return names.delete("message queue") ? [...names, "message queue"] : [...names];
+}
+
+function addedTechnique(
+  design: JudgedSheet,
+  { startTechniques, remedies }: Pick<KnownFixes, "startTechniques" | "remedies">,
+): TechniqueText | undefined {
+  const [first] = techniquesIn(design.calculation)
+    .filter(({ name, hop }) => !startTechniques.includes(`${name} ${operationOf(design, hop)}`))
+    .filter(({ name }) => remedies.includes(name))
+    .toSorted((a, b) => remedies.indexOf(a.name) - remedies.indexOf(b.name));
+  return first && { name: first.name, meaning: first.meaning, tradeOff: first.tradeOff };
+}
+
+function usesOf(design: JudgedSheet): string[] {
+  return techniquesIn(design.calculation).map((it) => `${it.name} ${operationOf(design, it.hop)}`);
+}
+
+/** A design's steps and partition keys, without the names that its author has chosen. */
+function partsOf(design: JudgedSheet): string[] {
+  const { routes, design: drawn } = design.calculation.blueprint;
+  const steps = routes.flatMap(({ request = "job", hops }) =>
+    hops.map((hop) => {
+      const timing = chainOf(hop).some((it) => it.everySeconds !== undefined)
+        ? "timer"
+        : hop.branch;
+      return `${request} ${operationOf(design, hop)} ${hop.from.capacity.role} ${hop.to.kind} ${timing}`;
+    }),
+  );
+  const keys = [...drawn.partitions].map(([{ kind }, { keys: own }]) => `${kind} ${own.join()}`);
+  const regions = drawn.boxes.flatMap(({ kind, regions: count = 1 }) =>
+    count > 1 ? `${kind} ${count}` : [],
+  );
+  return [...steps, ...keys.toSorted(), ...regions.toSorted()];
+}
+
+function operationOf({ calculation: { blueprint } }: JudgedSheet, hop: Hop): string {
+  const verb = hop.isDelete === true ? "delete" : hop.verb;
+  const isOwnData = ["read", "write"].includes(hop.verb) && !blueprint.data(hop.name).isListed;
+  return isOwnData ? verb : stepOf(hop).replace(hop.verb, verb);
+}

@@ -1,0 +1,131 @@
+import type { Blueprint, Route } from "../../calculate/blueprint.ts";
+import { type Hop, isCacheRead, isDurableWrite, stepsBefore } from "../../design/design.ts";
+import { followsCheck } from "../../design/follows-check.ts";
+import {
+  changes,
+  contradicts,
+  entryFor,
+  isConstant,
+  isPoll,
+  isSameTable,
+  spellingOf,
+  valuesSetBy,
+  valuesTestedBy,
+} from "../../design/own-values.ts";
+import { stepTableOf } from "../../rules/tables/step-columns.ts";
+import { DISTINCT_IDS } from "../../rules/writes/collisions.rule.ts";
+import type { ColumnValue } from "../../task/column-values.ts";
+import { isSameName } from "../../text/names.ts";
+import type { JudgedSheet } from "../judge-sheet.ts";
+import { LOOSE_END_WORDS } from "./level-words.ts";
+import type { LevelGoal } from "./level.ts";
+
+/** A part of a fix that is missing. The rules assume such a part in a whole design, but in a level it is the lesson. */
+export interface LooseEnd {
+  /** Its kind and its data, so that a level can excuse one that a working fix has too. */
+  readonly key: string;
+  readonly goal: LevelGoal["id"];
+  readonly line: number;
+  readonly why: string;
+}
+
+type Find = (blueprint: Blueprint, route: Route, hop: Hop) => Omit<LooseEnd, "line"> | undefined;
+
+export function looseEndsOf({ calculation: { blueprint } }: JudgedSheet): LooseEnd[] {
+  const ends: LooseEnd[] = [];
+  for (const route of blueprint.routes)
+    for (const hop of route.hops)
+      for (const find of [frozenCache, unmarkedRows, unfinishedRows, unhandledDuplicate]) {
+        const end = find(blueprint, route, hop);
+        if (end !== undefined) ends.push({ ...end, line: hop.line });
+      }
+  return ends;
+}
+
+/** A cache whose entries neither expire nor change after a miss has filled them. */
+const frozenCache: Find = (blueprint, _, read) => {
+  if (!isCacheRead(read) || read.to.kind === "cdn" || !blueprint.fallbackOf(read)) return;
+  const isFill = (write: Hop, { hops }: Route): boolean =>
+    write.branch === "miss" ||
+    (stepsBefore(write, hops).some((it) => it.verb === "read" && isSameTable(it, read)) &&
+      !hops.some((it) => it.name === read.name && isDurableWrite(it)));
+  const refreshes = (hop: Hop, route: Route): boolean => {
+    const { ttl = "forever", filledBy } = hop.stated ?? hop.attributes;
+    if (ttl !== "forever" || filledBy !== undefined) return true;
+    return hop.verb === "write" && (hop.isDelete === true || !isFill(hop, route));
+  };
+  for (const route of blueprint.routes)
+    if (route.hops.some((it) => isSameTable(it, read) && refreshes(it, route))) return;
+  const why = LOOSE_END_WORDS.frozenCache(nameOf(read), read.to.name);
+  return { key: `frozen ${read.name}`, goal: "intact", why };
+};
+
+/** A job that looks for rows in a state that no step gives them. */
+const unmarkedRows: Find = (blueprint, job, poll) => {
+  if (!isSearch(poll, job)) return;
+  const writes = writesBeside(blueprint, poll).filter(({ isDelete }) => isDelete !== true);
+  if (writes.length === 0) return;
+  const isSet = (entry: ColumnValue): boolean =>
+    isInitial(blueprint, poll, entry) ||
+    writes.some((write) => {
+      const values = valuesSetBy(write);
+      if (entryFor(values, entry.column) !== undefined) return !contradicts(values, entry);
+      return values.length === 0 && write.attributes.state === poll.attributes.state;
+    });
+  const selected = valuesTestedBy(poll).filter(isConstant);
+  const unset = selected.find((it) => !isSet(it));
+  // In a table of waiting work, a row is pending for as long as it exists.
+  const isMarked =
+    selected.length > 0 ||
+    !blueprint.data(poll.name).isListed ||
+    writes.some((it) => it.attributes.state === "pending");
+  if (unset === undefined && isMarked) return;
+  const why = LOOSE_END_WORDS.unmarkedRows(nameOf(poll), unset);
+  return { key: `unmarked ${poll.name}`, goal: "problem", why };
+};
+
+/** A job whose rows no step takes out of its search. A job that writes elsewhere may keep its place there. */
+const unfinishedRows: Find = (blueprint, job, poll) => {
+  const isOutbox = poll.name === "outbox" && isPoll(poll, job);
+  if (!isSearch(poll, job) && !isOutbox) return;
+  const selected = valuesTestedBy(poll).filter(isConstant);
+  const later = job.hops.filter((it) => it.line > poll.line && it.from === poll.from);
+  if (selected.length === 0 && later.some(({ verb }) => verb === "write")) return;
+  const finishes = (write: Hop): boolean => {
+    const { state, mode, set } = write.attributes;
+    if (write.isDelete === true || state === "done" || state === "failed") return true;
+    if (set !== undefined && selected.length > 0) return selected.some((it) => changes(write, it));
+    return state === undefined && (mode === "update" || later.includes(write));
+  };
+  if (writesBeside(blueprint, poll).some(finishes)) return;
+  const why = LOOSE_END_WORDS.unfinishedRows(nameOf(poll));
+  return { key: `unfinished ${poll.name}`, goal: "problem", why };
+};
+
+/** An insert that trusts an earlier check, although its ID can collide. */
+const unhandledDuplicate: Find = (_, { hops }, write) => {
+  const { id, mode, guard = "check", onConflict } = write.attributes;
+  if (id === undefined || DISTINCT_IDS.includes(id) || mode !== "insert") return;
+  if (guard !== "check" || onConflict !== undefined || !followsCheck(write, hops)) return;
+  const why = LOOSE_END_WORDS.unhandledDuplicate(nameOf(write));
+  return { key: `checked ${write.name}`, goal: "problem", why };
+};
+
+function isSearch(hop: Hop, route: Route): boolean {
+  return hop.attributes.state === "pending" && isPoll(hop, route);
+}
+
+function writesBeside({ hops }: Blueprint, read: Hop): Hop[] {
+  return hops.filter((it) => it.verb === "write" && isSameTable(it, read));
+}
+
+/** Whether a new row has this value by itself: it is null, or the column has a default. */
+function isInitial(blueprint: Blueprint, poll: Hop, entry: ColumnValue): boolean {
+  const { columns = [] } = stepTableOf(blueprint, poll)?.table ?? {};
+  const { type = "", detail = "" } = columns.find((it) => isSameName(it.name, entry.column)) ?? {};
+  return spellingOf(entry) === "null" || /\bdefault\b/i.test(`${type} ${detail}`);
+}
+
+function nameOf({ name, ownName = name }: Hop): string {
+  return ownName;
+}

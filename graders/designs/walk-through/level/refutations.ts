@@ -1,0 +1,70 @@
+import { statementOf } from "../../review/wording/word.ts";
+import { harmIn, stateAfter } from "../../stage-script/take-turn.ts";
+import { ancestorsOf, stepOf } from "../../design/design.ts";
+import type { JudgedSheet } from "../judge-sheet.ts";
+import type { FixScene } from "../play-script.ts";
+import type { Refutation } from "./level.ts";
+import { attributesIn } from "./shape.ts";
+
+const SEPARATE_QUEUES = "queues=separate";
+
+/**
+ * Tells a wrong fix that no rule refutes by the attributes that only this fix has.
+ * @param others the stage's design and its working fixes
+ * @param passesRules whether the fix would solve the level if it were not refuted
+ */
+export function refutationOf(
+  fix: FixScene,
+  others: readonly JudgedSheet[],
+  passesRules: boolean,
+): Refutation[] {
+  const harmless = others.flatMap(traitsOf);
+  const own = traitsOf(fix.judged).filter((it) => !harmless.includes(it));
+  // If the rules fail the design anyway, the author's reason holds for any amount, such as any timeout.
+  const traits = own.map((it) =>
+    passesRules || harmless.map(withoutAmount).includes(withoutAmount(it)) ? it : withoutAmount(it),
+  );
+  const why = reasonOf(fix);
+  return traits.length === 0 || why === undefined ? [] : [{ traits, why, passesRules }];
+}
+
+export function isRefuted(design: JudgedSheet, { traits }: Refutation): boolean {
+  const own = traitsOf(design).flatMap((it) => [it, withoutAmount(it)]);
+  return traits.every((it) => own.includes(it));
+}
+
+/** The author's text, unless it has figures, which are those of the listed design. Then what its script shows. */
+function reasonOf({ section, script, findings }: FixScene): string | undefined {
+  const prose = section.prose.replaceAll("**", "").replace(/\s+/g, " ").trim();
+  if (prose !== "" && !prose.includes("{{")) return prose;
+  const harm = script && harmIn(script.program, stateAfter(script.program, script.run));
+  const events = script?.run.map(
+    ({ actor, text }) => `${script.program.actors[actor]?.name} ${text}.`,
+  );
+  return harm ? `${harm} ${events?.join(" ")}` : findings[0] && statementOf(findings[0]);
+}
+
+/** A design's attributes. Separate queues are one trait, whether a step or the policy states them, or they are drawn. */
+function traitsOf(design: JudgedSheet): string[] {
+  const { routes, design: drawn } = design.calculation.blueprint;
+  const stated = attributesIn(design).map((it) =>
+    it.endsWith(SEPARATE_QUEUES) ? SEPARATE_QUEUES : it,
+  );
+  const hasTwoQueues = routes.some(({ hops }) => {
+    const queues = new Map<string, string>();
+    for (const hop of hops.filter(({ verb }) => verb === "write" || verb === "call")) {
+      const queue = ancestorsOf(hop).find(({ verb }) => verb === "deliver")?.from.name;
+      const work = `${stepOf(hop)} ${hop.to.name}`;
+      if (queue === undefined) continue;
+      if ((queues.get(work) ?? queue) !== queue) return true;
+      queues.set(work, queue);
+    }
+    return false;
+  });
+  const isSeparate = hasTwoQueues || drawn.policy?.values["queues"] === "separate";
+  return isSeparate ? [...stated, SEPARATE_QUEUES] : stated;
+}
+
+function withoutAmount(trait: string): string {
+  return trait.replace(/=\d.*/, "");
+}

@@ -1,0 +1,54 @@
+import type { Blueprint } from "../../calculate/blueprint.ts";
+import { stepOf } from "../../design/design.ts";
+import { findBlocked } from "../../replay/find-blocked.ts";
+import { type BlockedRun, blockedRunsOf } from "../../review/advice/blocked-runs.ts";
+import { withOwnNames } from "../../review/advice/replays.ts";
+import { withOwnParams } from "../../review/verdict/in-own-words.ts";
+import type { Subject } from "../../review/verdict/subject.ts";
+import { diagnosticKey, diagnosticOf } from "../../text/diagnostic.ts";
+import { faultsOf } from "./faults.ts";
+import { judgeDesignOf } from "./judge-level.ts";
+import type { Level, LevelVerdict } from "./level.ts";
+
+/** The race, retry or crash that broke a level at first, run on the learner's design. Undefined unless that blocks it. */
+export function rerunOn(
+  subject: Subject,
+  level: Level,
+  { calculation: { blueprint }, whole }: LevelVerdict,
+): BlockedRun | undefined {
+  const start = judgeDesignOf(subject, level, level.sheet);
+  const problems = faultsOf(start).filter(({ key }) => level.criteria.problems.includes(key));
+  const before = start.calculation.blueprint;
+  for (const { finding: fault, worst } of problems) {
+    const weak = fault.assumes ? before.assuming([fault.assumes]) : before;
+    const finding = { ...diagnosticOf(worst), line: worst.line ?? fault.line };
+    const run = findBlocked(blueprint, weak, finding, movedLines(weak, blueprint));
+    if (run === undefined) continue;
+    return withOwnParams(blueprint, {
+      check: worst.check,
+      finding,
+      ...withOwnNames(blueprint, run),
+    });
+  }
+  // If the fix has replaced the steps of that run, a copy without its protection may fail in the same way.
+  const keys = problems.map(({ worst }) => diagnosticKey(worst));
+  return blockedRunsOf(subject, whole.worksheet, whole.verdict).find(({ finding }) =>
+    keys.includes(diagnosticKey(finding)),
+  );
+}
+
+/** For the line of a step in one design, the line of the same step in a later design. */
+function movedLines(before: Blueprint, after: Blueprint): (line: number) => number | undefined {
+  const lines = new Map<number, number>();
+  for (const { request, hops } of before.routes) {
+    const left = after.routes.filter((it) => it.request === request).flatMap((it) => it.hops);
+    for (const hop of hops) {
+      const alike = left.filter((it) => stepOf(it) === stepOf(hop));
+      const same = alike.find(({ to }) => to.name === hop.to.name) ?? alike[0];
+      if (same === undefined) continue;
+      left.splice(left.indexOf(same), 1);
+      if (!lines.has(hop.line)) lines.set(hop.line, same.line);
+    }
+  }
+  return (line) => lines.get(line);
+}

@@ -1,0 +1,73 @@
+import { tableEntries } from "../../sheet/build/table-actions.ts";
+import { withAttribute } from "../../sheet/drawing/step-label.ts";
+import { type Diagram, readBoard, type Step } from "../../sheet/edit/read-board.ts";
+import type { Level } from "./level.ts";
+
+/*
+ * A level hides `key=none`, which names the fix. So the judge must tell from the learner's edits whether such a write
+ * still has no idempotency key, or only a check before it. Where an edit could be a key, the rules ask.
+ */
+
+/** What a write can state without getting a key from it. */
+const KEYLESS = new Set(["mode=insert", "mode=overwrite", "guard=check"]);
+
+/** States the key of each write that started without one, as far as the learner's steps show it. */
+export function withUnstatedKeys(sheet: string, level: Level): string {
+  if (level.withheld.keyless.length === 0) return sheet;
+  const lines = sheet.split("\n");
+  const { diagrams } = readBoard(sheet);
+  for (const start of readBoard(level.sheet).diagrams) {
+    const now = diagrams.find(({ id }) => id === start.id);
+    for (const before of start.steps.filter(({ text }) => level.withheld.keyless.includes(text))) {
+      const write = now?.steps.find((it) => isStillKeyless(it, before));
+      if (!now || !write || gainsUniqueKey(level.sheet, sheet, dataOf(write))) continue;
+      const key = keyOf(write, now, start);
+      const line = lines[write.line - 1] ?? "";
+      if (key !== undefined) lines[write.line - 1] = withAttribute(line, 0, "key", key);
+    }
+  }
+  return lines.join("\n");
+}
+
+function isStillKeyless(step: Step, before: Step): boolean {
+  const stated = pairsOf(before);
+  return (
+    operationOf(step) === operationOf(before) &&
+    step.reading.parts.length === before.reading.parts.length &&
+    pairsOf(step).every((it) => stated.includes(it) || KEYLESS.has(it))
+  );
+}
+
+function keyOf(write: Step, { steps }: Diagram, start: Diagram): "none" | "lookup" | undefined {
+  const earlier = steps.slice(0, steps.indexOf(write));
+  const added = earlier.filter((it) => !start.steps.map(operationOf).includes(operationOf(it)));
+  if (added.flatMap(pairsOf).some((it) => it.startsWith("key="))) return "none";
+  if (added.some((it) => verbOf(it) === "write")) return undefined;
+  const written = steps.filter((it) => verbOf(it) === "write").map(dataOf);
+  const checks = added.filter((it) => verbOf(it) === "read" && written.includes(dataOf(it)));
+  if (checks.flatMap(pairsOf).some((it) => it.startsWith("guard="))) return undefined;
+  return checks.length > 0 || pairsOf(write).includes("guard=check") ? "lookup" : "none";
+}
+
+function gainsUniqueKey(before: string, after: string, table: string): boolean {
+  const old = tableEntries(before, table) ?? [];
+  return (tableEntries(after, table) ?? []).some(
+    (it) => !old.includes(it) && /\b(?:unique|pk|primary)\b/i.test(it),
+  );
+}
+
+function operationOf(step: Step): string {
+  return `${verbOf(step)} ${dataOf(step)}`;
+}
+
+function verbOf({ reading }: Step): string {
+  return reading.parts[0]?.verb ?? "";
+}
+
+function dataOf({ reading }: Step): string {
+  return reading.parts[0]?.data ?? "";
+}
+
+function pairsOf({ reading }: Step): string[] {
+  return reading.parts.flatMap(({ attributes }) => [...attributes].map((it) => it.join("=")));
+}
