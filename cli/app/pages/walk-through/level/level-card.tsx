@@ -1,9 +1,8 @@
 import { type ReactElement, useEffect, useRef } from "react";
-import { dollars, statementOf } from "../../../../../graders/designs/index.ts";
+import { statementOf } from "../../../../../graders/designs/index.ts";
 import { Markdown } from "../../../../ui/markdown/markdown.tsx";
 import { Banner } from "../../../../ui/parts/banner.tsx";
 import { Button } from "../../../../ui/parts/button.tsx";
-import { keptFix } from "../../../../ui/walk-through/outcome-words.ts";
 import { takeFocus } from "../../../controls/take-focus.ts";
 import { withCode } from "../../../whiteboard/findings/findings.tsx";
 import { StateMark } from "../../../whiteboard/review/challenge-row.tsx";
@@ -14,12 +13,13 @@ import { useRerunNotice } from "../../../whiteboard/review/use-rerun-notice.ts";
 import type { StepEditing } from "../../../whiteboard/review/use-step-editing.ts";
 import { useWhiteboard } from "../../../whiteboard/state/whiteboard.ts";
 import type { LevelProps } from "../answer-props.ts";
+import { LevelDebrief } from "./level-debrief.tsx";
 import { LevelHelp } from "./level-help.tsx";
 
 /** The kinds of item that have a form of their own. The others are fixed on the board. */
 const ASKING = ["choose", "proposals", "tick", "size", "partitionKey"];
 
-/** A level's column: the story, the goals, and help. Once the level is solved, our fix replaces the story. */
+/** A level's column: the story, the goals, and help. Once the level is solved, a comparison with our fix replaces the story. */
 export function LevelCard(props: LevelProps & { readonly steps: StepEditing }): ReactElement {
   const { learner, stage, level, verdict, steps } = props;
   const {
@@ -40,7 +40,6 @@ export function LevelCard(props: LevelProps & { readonly steps: StepEditing }): 
     ASKING.includes(item?.kind ?? "") ||
     (finding?.rule === "wrong-answer" && !finding.params.isAtStep);
   const question = item && isAsked && (item.ask ?? statementOf(item.says));
-  const kept = keptFix(stage);
   return (
     <>
       {learner.warnings.map((it) => (
@@ -69,15 +68,8 @@ export function LevelCard(props: LevelProps & { readonly steps: StepEditing }): 
           ))}
         </ul>
         <UnrunChanges />
-        {isSolved ? (
-          <p className="level-costs">
-            <span>
-              Your design <b>{dollars(verdict.dollarsPerMonth)}</b> a month
-            </span>{" "}
-            <span>
-              Our design <b>{dollars(verdict.ourDollarsPerMonth)}</b> a month
-            </span>
-          </p>
+        {verdict.debrief ? (
+          <LevelDebrief stage={stage} verdict={verdict} debrief={verdict.debrief} />
         ) : (
           <>
             <p className="technique soft" role="status">
@@ -103,31 +95,24 @@ export function LevelCard(props: LevelProps & { readonly steps: StepEditing }): 
           </>
         )}
         <LevelHelp {...props} />
-        {isSolved && kept ? (
-          <>
-            <h3>Our fix: {kept.title}</h3>
-            <Markdown document={kept.text} />
-          </>
-        ) : (
-          <>
-            <details
-              open={
-                stage.question === undefined || learner.stages.get(stage.id)?.prediction === "shown"
-              }
+        {!isSolved && (
+          <details
+            open={
+              stage.question === undefined || learner.stages.get(stage.id)?.prediction === "shown"
+            }
+          >
+            <summary>What went wrong</summary>
+            {stage.askedFor?.kind === "number" && (
+              <Markdown document={`${stage.question}\n\n${stage.askedFor.formula}`} />
+            )}
+            <Markdown document={stage.explanation} />
+            <Button
+              variant="link"
+              onClick={() => learner.click(stage.id, { view: "answer", fix: null })}
             >
-              <summary>What went wrong</summary>
-              {stage.askedFor?.kind === "number" && (
-                <Markdown document={`${stage.question}\n\n${stage.askedFor.formula}`} />
-              )}
-              <Markdown document={stage.explanation} />
-              <Button
-                variant="link"
-                onClick={() => learner.click(stage.id, { view: "answer", fix: null })}
-              >
-                See it in detail
-              </Button>
-            </details>
-          </>
+              See it in detail
+            </Button>
+          </details>
         )}
       </div>
     </>
@@ -142,6 +127,7 @@ function progressOf({ stage, level, verdict }: LevelProps, isAsked: boolean): st
   } = verdict;
   if (isAsked && findings[0]?.rule !== stage.design.findings[0]?.rule)
     return "Your change needs one more detail";
+  if (verdict.looseLine !== undefined) return "Your fix is not complete yet";
   if (main?.isMet) return "That fixed the problem, but another goal is not met";
   const isAnyCured = level.criteria.checks.some((id) =>
     findings.every(({ check }) => check !== id),

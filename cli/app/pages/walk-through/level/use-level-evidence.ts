@@ -1,7 +1,7 @@
 import { useMemo } from "react";
 import {
-  blockedRunsOf,
   type LevelVerdict,
+  rerunOn,
   type Subject,
   type Stage,
 } from "../../../../../graders/designs/index.ts";
@@ -50,10 +50,13 @@ export function useLevelEvidence(stage: Stage, verdict: LevelVerdict): Evidence 
 function rerunOf(
   { design, level }: Stage,
   subject: Subject,
-  { calculation, whole }: LevelVerdict,
+  verdict: LevelVerdict,
 ): EvidencePage | undefined {
+  const { calculation } = verdict;
+  // A replay takes a step at its word, so it could show an incomplete fix as working.
+  const isMet = verdict.goals[0]?.isMet === true;
   // A stage without a finding is about the bill.
-  const { check = "cost", rule, box: broken, params } = design.findings[0] ?? {};
+  const { check = "cost", box: broken, params } = design.findings[0] ?? {};
   const box = calculation.blueprint.hops.find(({ to }) => to.name === broken)?.to.name;
   const requests = [design.diagram];
   if (check === "cost")
@@ -66,9 +69,6 @@ function rerunOf(
     return { kind: "load", id: check, scenario: design.scenario, requests, box };
   const [measured] = measuredPages(calculation, check, requests);
   if (measured !== undefined) return measured;
-  const runs = blockedRunsOf(subject, whole.worksheet, whole.verdict);
-  const blocked =
-    runs.find((it) => it.finding.rule === rule) ??
-    runs.find((it) => it.check === check && !check.startsWith("request."));
+  const blocked = level && isMet ? rerunOn(subject, level, verdict) : undefined;
   return blocked && { kind: "replay", id: check, replay: blocked, blocked };
 }

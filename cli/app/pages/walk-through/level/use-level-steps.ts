@@ -1,4 +1,5 @@
 import {
+  diagramAt,
   type LevelVerdict,
   loadSources,
   readBoard,
@@ -15,11 +16,15 @@ export function useLevelSteps(
   { stage, level, verdict }: LevelProps,
   goodLine: number | undefined,
 ): StepEditing {
-  const { subject, sheet } = useWhiteboard();
-  const steps = useStepEditing({ item: verdict.items[0], goodLine, request: stage.design.diagram });
+  const { subject, sheet, board } = useWhiteboard();
+  const { items, looseLine } = verdict;
+  const loose = looseLine === undefined ? undefined : diagramAt(board, looseLine);
+  const request = loose?.id ?? stage.design.diagram;
+  const steps = useStepEditing({ item: items[0], goodLine, request });
   const fixed = subject && verdict.isSolved ? changedSteps(subject, level.sheet, sheet.text) : [];
   const found = [
     fixed.map(({ step }): StepMark => ({ line: step.line, tone: "good" })),
+    looseLine === undefined ? [] : [{ line: looseLine, tone: "bad" } as const],
     steps.marks,
     loadMarks(verdict),
     verdict.isSolved ? [] : culpritMarks(stage, steps),
