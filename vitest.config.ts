@@ -25,6 +25,7 @@ const SWEEPS = [
   "graders/designs/review/{advice/blocked-runs,advice/fix-gate,advice/notation/find-notation,table-keys,wording/own-params}.test.ts",
   "graders/designs/rules/{empty-protections,published-designs,supported-answers}.test.ts",
   "graders/designs/sheet/{document/saved-sheets,line/line,names/natural-names,written-forms}.test.ts",
+  "graders/designs/sheet/build/{clauses,listed-fixes}.test.ts",
   "graders/designs/sheet/drawing/propose/proposals.test.ts",
   "graders/designs/task/guarantee.test.ts",
   "graders/designs/walk-through/{level/judge-level,options/step-options}.test.ts",

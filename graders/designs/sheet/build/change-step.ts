@@ -1,17 +1,19 @@
 import { type ColumnValue, storeColumnValues } from "../../task/column-values.ts";
 import { findName } from "../../text/names.ts";
 import { printMessage } from "../drawing/step-label.ts";
-import { addStepBeside, changeStep } from "../edit/edit-steps.ts";
+import { addStepBeside, changeStep, removeStep } from "../edit/edit-steps.ts";
 import { findTable } from "../edit/edit-tables.ts";
-import { findBox, readBoard } from "../edit/read-board.ts";
+import { findBox, readBoard, type Step } from "../edit/read-board.ts";
 import { addClauses } from "../line/add-clauses.ts";
 import { type AppliedLine, applyReadLine, placeIn } from "../line/apply-line.ts";
 import { addColumn, columnsOf } from "../line/own-names.ts";
-import { lineOf, type LinePart, printLine, type StepLine } from "../line/step-line.ts";
+import { lineOf, type LinePart, printLine, readingAt, type StepLine } from "../line/step-line.ts";
 import type { StepPlace } from "../line/write-label.ts";
 import type { Pairs } from "../reader/brackets.ts";
+import { isAccess } from "../reader/verb-table.ts";
 import { clausesFor } from "./clause-options.ts";
 import type { Clause } from "./clause-table.ts";
+import { sentenceOf } from "./sentence.ts";
 import { partOfVerb } from "./verbs.ts";
 
 /* The editor's changes to one step. They read no words, so each does exactly what was picked. `place.part` is the part. */
@@ -22,6 +24,10 @@ interface Ends {
   readonly to?: string | undefined;
   readonly note?: string;
 }
+
+/** The operations that can be said to commit together with a step in another box. */
+const COMMITTED: readonly string[] = ["write", "delete", "send", "call"];
+const REDIRECT = /\b30\d\b/;
 
 /** Fills in a clause, or removes it if `pairs` is empty. */
 export function setClause(place: StepPlace, clause: Clause, pairs: Pairs): AppliedLine {
@@ -36,7 +42,10 @@ export function setClause(place: StepPlace, clause: Clause, pairs: Pairs): Appli
   if (clause.attribute === ownerOfColumn) attributes.delete("column");
   attributes.delete(clause.attribute);
   const added = { parts: [{ ...part, attributes: new Map(pairs) }], timing: new Map() };
-  return writeStep(place, addClauses(line, added, place.part));
+  // A redirect's status states how browsers cache it, so a new Cache-Control replaces it. Other words stay.
+  const { comment } = readingAt(place, place.at);
+  const keepsNote = place.at.isReply && !REDIRECT.test(place.at.text);
+  return writeStep(place, addClauses(line, added, place.part), keepsNote ? { note: comment } : {});
 }
 
 /** Replaces the values that a part sets, or that its rows must have. A new column is added to the table. */
@@ -94,27 +103,50 @@ export function setStepNote(place: StepPlace, note: string): AppliedLine {
   return writeStep(place, lineOf(place), { note: note.replace(/[[\]]/g, "").trim() });
 }
 
+/** Whether a step could be in one transaction with the step before it. */
+export function canJoinPrevious(place: StepPlace): boolean {
+  const [part, other] = lineOf(place).parts;
+  if (part === undefined || other !== undefined) return false;
+  if (isMergeable(place)) return true;
+  return (
+    previousOf(place)?.from === place.at.from &&
+    COMMITTED.includes(part.verb) &&
+    part.attributes.get("commit") !== "together"
+  );
+}
+
 /** Puts a step in the transaction of the step before it. In the same store, the two become one step. */
 export function joinPrevious(place: StepPlace): AppliedLine {
-  const { diagram, at: step } = place;
-  const previous = diagram.steps[diagram.steps.indexOf(step) - 1];
-  const { parts } = lineOf(place);
-  const earlier = previous && lineOf({ ...place, at: previous });
-  const canMerge =
-    previous?.to === step.to &&
-    previous.from === step.from &&
-    previous.frames.at(-1)?.line === step.frames.at(-1)?.line &&
-    [...parts, ...(earlier?.parts ?? [])].every(
-      ({ verb }) => verb === "write" || verb === "delete",
-    ) &&
-    parts.length === 1 &&
-    earlier?.parts.every(({ data }) => data !== parts[0]?.data);
-  if (!canMerge || previous === undefined || earlier === undefined)
+  const previous = previousOf(place);
+  if (previous === undefined || !isMergeable(place))
     return setClause({ ...place, part: 0 }, { name: "", attribute: "commit" }, [
       ["commit", "together"],
     ]);
-  parts[0]?.attributes.delete("commit");
-  return writeStep({ ...place, at: previous }, { ...earlier, parts: [...earlier.parts, ...parts] });
+  const { text, diagram, at: step } = place;
+  const [earlier, own] = [lineOf({ ...place, at: previous }), lineOf(place)];
+  own.parts[0]?.attributes.delete("commit");
+  const notes = [{ ...place, at: previous }, place].map((it) => sentenceOf(it).note);
+  return writeStep(
+    placeIn(removeStep(text, step), place, diagram.steps.indexOf(previous)),
+    { ...earlier, parts: [...earlier.parts, ...own.parts] },
+    { note: notes.filter(Boolean).join(", ") },
+  );
+}
+
+function previousOf({ diagram: { steps }, at }: StepPlace): Step | undefined {
+  return steps[steps.indexOf(at) - 1];
+}
+
+/** Whether a step and the one before it use the same store, at the same time. */
+function isMergeable(place: StepPlace): boolean {
+  const [previous, step] = [previousOf(place), place.at];
+  return (
+    previous?.to === step.to &&
+    previous.from === step.from &&
+    previous.arrow === step.arrow &&
+    previous.frames.at(-1)?.line === step.frames.at(-1)?.line &&
+    [previous, step].every((at) => lineOf({ ...place, at }).parts.every((it) => isAccess(it.verb)))
+  );
 }
 
 /** Takes a part out of its transaction, and makes it a step of its own. */

@@ -5,6 +5,7 @@ import { fitsSlot } from "../phrases/fits-slot.ts";
 import { type Phrase, PHRASES, SLOT } from "../phrases/phrase-table.ts";
 import { TIMING } from "../phrases/timing-phrases.ts";
 import type { Pairs } from "../reader/brackets.ts";
+import { isAccess } from "../reader/verb-table.ts";
 import { type Clause, CLAUSES } from "./clause-table.ts";
 import { verbOfPart } from "./verbs.ts";
 
@@ -59,7 +60,7 @@ export function filterClauses(part: LinePart, typed: string): Clause[] {
 export function optionsOf(clause: Clause, part: LinePart, place: LinePlace): ClauseOption[] {
   const { attribute } = clause;
   const { choices = {} } = attributeOf(place.subject.task, attribute) ?? {};
-  const phrases = phrasesOf(clause, part);
+  const phrases = phrasesOf(clause, attribute === "route" ? asRouted(part, place) : part);
   if (phrases.length === 0)
     return Object.entries(choices).map(([value, text]) => ({
       text,
@@ -70,19 +71,30 @@ export function optionsOf(clause: Clause, part: LinePart, place: LinePlace): Cla
   const columns = slotNames(part, place, ["key", "param"].includes(attribute)).map(
     ({ label }) => label,
   );
-  return phrases.map((phrase) => {
-    const [, kind] = SLOT.exec(phrase.text) ?? [];
-    const value = phrase.pairs[0]?.[1] ?? "";
-    return {
-      text: phrase.text.replace(/^and /, "").replace(SLOT, "…"),
-      meaning: MEANINGS[`${attribute}=${value}`] ?? choices[value],
-      slot: kind === undefined ? undefined : { kind, values: AMOUNTS[kind] ?? columns },
-      pairsWith: (filler) =>
-        fitsSlot(phrase, filler)
-          ? phrase.pairs.map(([name, template]) => [name, template.replace(SLOT, filler)])
-          : undefined,
-    };
-  });
+  const isRedundant = ({ pairs }: Phrase): boolean =>
+    verbOfPart(part) === "insert" && pairs.join() === "guard,unique";
+  // On an insert, "with a unique constraint" is the same as "only if absent".
+  return phrases
+    .filter((it) => !isRedundant(it))
+    .map((phrase) => {
+      const [, kind] = SLOT.exec(phrase.text) ?? [];
+      const value = phrase.pairs[0]?.[1] ?? "";
+      return {
+        text: phrase.text.replace(/^and /, "").replace(SLOT, "…"),
+        meaning: MEANINGS[`${attribute}=${value}`] ?? choices[value],
+        slot: kind === undefined ? undefined : { kind, values: AMOUNTS[kind] ?? columns },
+        pairsWith: (filler) =>
+          fitsSlot(phrase, filler)
+            ? phrase.pairs.map(([name, template]) => [name, template.replace(SLOT, filler)])
+            : undefined,
+      };
+    });
+}
+
+/** A server's own memory is reached like the server. A store routes by its partition key, which can only be salted. */
+function asRouted(part: LinePart, { at }: LinePlace): LinePart {
+  if (!isAccess(part.verb)) return part;
+  return { ...part, verb: typeof at !== "number" && at.from === at.to ? "call" : "write" };
 }
 
 /** Whether a clause leaves nothing to choose, such as "Only on a miss". */

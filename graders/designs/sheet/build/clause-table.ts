@@ -15,6 +15,8 @@ export interface Clause {
 const INSERTS = ["insert", "upsert", "write"];
 const UPDATES = ["update", "increment", "delete"];
 const CALLS = ["call", "hold", "push", "deliver"];
+/** The operations for which a server can wait. */
+const AWAITED = ["read", "write", "delete", "send", "ack", "call", "work"];
 
 /** Every clause, in the order of the menus. The order is the same in every problem, so it gives no answer away. */
 export const CLAUSES: readonly Clause[] = [
@@ -38,7 +40,12 @@ export const CLAUSES: readonly Clause[] = [
     commonFor: [...INSERTS, ...UPDATES],
   },
   { name: "After a delay", attribute: "after", commonFor: ["send", "deliver"] },
-  { name: "Partition by", attribute: "route", operations: ["send", "write"], commonFor: ["send"] },
+  {
+    name: "Partition by",
+    attribute: "route",
+    operations: ["send", "read", "write"],
+    commonFor: ["send"],
+  },
   {
     name: "How the server is found",
     attribute: "route",
@@ -51,13 +58,28 @@ export const CLAUSES: readonly Clause[] = [
   {
     name: "Cache-Control",
     attribute: "browser",
-    operations: ["call", "hold", "reply"],
+    operations: ["call", "hold", "read", "reply"],
     commonFor: ["reply"],
   },
 
-  { name: "Do not wait for it", attribute: "async", isTiming: true },
-  { name: "After the reply", attribute: "replied", isTiming: true },
-  { name: "In parallel with the previous step", attribute: "parallel", isTiming: true },
+  {
+    name: "Do not wait for it",
+    attribute: "async",
+    isTiming: true,
+    operations: [...AWAITED, "hold"],
+  },
+  {
+    name: "After the reply",
+    attribute: "replied",
+    isTiming: true,
+    operations: [...AWAITED, "push", "deliver", "relay"],
+  },
+  {
+    name: "In parallel with the previous step",
+    attribute: "parallel",
+    isTiming: true,
+    operations: [...AWAITED, "push"],
+  },
   { name: "On a timer", attribute: "every", isTiming: true },
   { name: "Only in some cases", attribute: "branch", isTiming: true },
   { name: "For which accounts", attribute: "except" },

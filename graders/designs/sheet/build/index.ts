@@ -9,6 +9,7 @@ export {
   tablesReadAlong,
 } from "./arrow-actions.ts";
 export {
+  canJoinPrevious,
   joinPrevious,
   moveToCaller,
   setClause,

@@ -2,6 +2,7 @@ import { type ColumnValue, readColumnValues } from "../../task/column-values.ts"
 import { attributeOf } from "../../task/further-attributes.ts";
 import { lineOf, type LinePart, type LinePlace, readingAt } from "../line/step-line.ts";
 import type { StepPlace } from "../line/write-label.ts";
+import { type Phrase, SLOT } from "../phrases/phrase-table.ts";
 import { settingPhrase, takeClauses } from "../phrases/take-clauses.ts";
 import { clausesFor, phrasesOf } from "./clause-options.ts";
 import { type Clause, CLAUSES } from "./clause-table.ts";
@@ -59,7 +60,7 @@ function statedClauses(
   // A step may state what its verb does not offer, such as a clause that was typed.
   for (const clause of new Set([...clausesFor(part), ...CLAUSES])) {
     if (clause.attribute === "mode" && verb !== "write") continue;
-    const phrases = phrasesOf(clause, part).toSorted((a, b) => b.pairs.length - a.pairs.length);
+    const phrases = phrasesOf(clause, part).toSorted((a, b) => specificity(b) - specificity(a));
     const [text] = takeClauses(clause.isTiming ? timingLeft : left, phrases);
     if (text !== undefined || clause.slotOf?.includes(verb) === true)
       stated.push({ clause, text: text?.replace(/^and /, "") });
@@ -75,6 +76,11 @@ function statedClauses(
     });
   }
   return stated;
+}
+
+/** Of the phrases that state several attributes, one that names a column goes first. */
+function specificity({ pairs, text }: Phrase): number {
+  return 2 * pairs.length + Number(pairs.length > 1 && SLOT.test(text));
 }
 
 /** An attribute that has no phrase. */

@@ -92,8 +92,12 @@ function verbsWith(box: Box, caller: Box | undefined, place: LinePlace): string[
     return [isDelivery ? "deliver" : "relay"];
   }
   const delivery = isLogic(box) && currentBroker(place) !== undefined ? ["deliver"] : [];
-  if (isBroker(box) || box.kind === "cache") return ["send"];
-  if (isStore(box)) return [];
+  // A plain call renews a message's lease, subscribes to a bus, or asks whether a file exists.
+  const hasDelivered = callsAt(place).some(({ from, to }) => from === box && to === caller);
+  if (box.kind === "queue") return hasDelivered ? ["send", "ack", "call"] : ["send"];
+  if (isBroker(box)) return caller === undefined ? ["send"] : ["send", "call"];
+  if (box.kind === "cache") return ["send"];
+  if (isStore(box)) return box.kind === "object" && caller !== undefined ? ["call"] : [];
   if (box.kind === "external") return ["call"];
   const isFromClient = caller === undefined || !isLogic(caller);
   if (isClient(box)) return isFromClient ? ["push"] : ["push", "reply"];

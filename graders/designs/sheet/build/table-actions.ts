@@ -13,6 +13,8 @@ const KEY_WORDS: Readonly<Record<KeyKind, string>> = {
 };
 /** A table on one line: `- links(key pk, url)`. */
 const ONE_LINE = /^(?<head>[^(\n]*\()(?<list>.*)(?<tail>\)[^)\n]*)$/;
+/** A key over some columns: `index (owner, createdAt)`. */
+const KEY = /^(?:pk|primary key|unique|index)[\w ]*\((?<columns>.*)\)/i;
 const TOP_LEVEL_COMMA = /, *(?![^(]*\))/;
 
 /** A table's columns and keys, as written. Undefined for a table that spans several lines. */
@@ -45,20 +47,27 @@ export function addKey(
   kind: KeyKind,
   columns: readonly string[],
 ): string {
-  const start =
-    kind === "primary"
-      ? rewriteEntries(text, data, (entries) =>
-          entries
-            .filter((it) => !/^(?:pk|primary key) ?\(/i.test(it))
-            .map((it) => it.replace(/ (?:pk|primary key)\b/i, "")),
-        )
-      : text;
-  return addEntries(start, data, `${KEY_WORDS[kind]} (${columns.join(", ")})`);
+  const entry = `${KEY_WORDS[kind]} (${columns.join(", ")})`;
+  if (kind !== "primary" || !tableEntries(text, data)?.length) return addEntries(text, data, entry);
+  return rewriteEntries(text, data, (entries) => [
+    ...entries
+      .filter((it) => !/^(?:pk|primary key) ?\(/i.test(it))
+      .map((it) => it.replace(/ (?:pk|primary key)\b/i, "")),
+    entry,
+  ]);
 }
 
-/** Removes a column or a key, by its position in `tableEntries`. */
+/** Removes a key, or a column and the keys over it, by its position in `tableEntries`. */
 export function removeEntry(text: string, data: string, index: number): string {
-  return rewriteEntries(text, data, (entries) => entries.toSpliced(index, 1));
+  return rewriteEntries(text, data, (entries) => {
+    const removed = entries[index] ?? "";
+    const column = KEY.test(removed) ? undefined : removed.split(" ")[0];
+    const isOverColumn = (entry: string): boolean =>
+      KEY.exec(entry)
+        ?.groups?.["columns"]?.split(/[\s,()]+/)
+        .some((it) => it === column) === true;
+    return entries.filter((it, at) => at !== index && !isOverColumn(it));
+  });
 }
 
 function rewriteEntries(text: string, data: string, change: (old: string[]) => string[]): string {

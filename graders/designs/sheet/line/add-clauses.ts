@@ -1,20 +1,18 @@
 import { readColumnValues, UNKNOWN_VALUE } from "../../task/column-values.ts";
-import type { StepLine } from "./step-line.ts";
+import type { LinePart, StepLine } from "./step-line.ts";
 
 /** A step with more clauses. The first part of `added` is about the step's part `at`, and any further parts follow. */
 export function addClauses(old: StepLine, added: StepLine, at = 0): StepLine {
   const [first, ...further] = added.parts;
   const parts = old.parts.map((part, index) =>
-    index === at && first
-      ? { ...part, attributes: withAttributes(part.attributes, first.attributes) }
-      : part,
+    index === at && first ? { ...part, attributes: withAttributes(part, first.attributes) } : part,
   );
   return { parts: [...parts, ...further], timing: new Map([...old.timing, ...added.timing]) };
 }
 
 /** Adds attributes, and removes those that they contradict. `column` belongs to a client's key, or else to the guard. */
 function withAttributes(
-  old: ReadonlyMap<string, string>,
+  { verb, attributes: old }: LinePart,
   stated: ReadonlyMap<string, string>,
 ): Map<string, string> {
   const [attributes, added] = [new Map(old), new Map(stated)];
@@ -33,8 +31,8 @@ function withAttributes(
   // An upsert would overwrite the duplicate that its new constraint is meant to refuse.
   if (guard === "unique" && old.get("guard") !== "unique" && old.get("mode") === "overwrite")
     attributes.set("mode", "insert");
-  // A response's TTL is the time for which the browser caches it.
-  if (added.has("browser")) attributes.delete("ttl");
-  if (added.has("ttl")) attributes.delete("browser");
+  // A response's TTL is the time for which the browser caches it. A read's TTL is that of the cache.
+  if (added.has("browser") && verb !== "read") attributes.delete("ttl");
+  if (added.has("ttl") && verb !== "read") attributes.delete("browser");
   return new Map([...attributes, ...added]);
 }

@@ -1,5 +1,6 @@
 import { durationSeconds, SECONDS } from "../../quantity/units.ts";
 import { blockAttributes } from "../drawing/block-attributes.ts";
+import type { Frame } from "../drawing/read-sequence.ts";
 import type { Dialect } from "../edit/dialect.ts";
 import { changeStep } from "../edit/edit-steps.ts";
 import type { Diagram, Step } from "../edit/read-board.ts";
@@ -8,23 +9,45 @@ import { replyBefore, setReplyFirst } from "../trace/edit-calls.ts";
 import { branchOf, setBranch, setMiss, setTimer } from "../trace/edit-frames.ts";
 import { isBesidePrevious, repeatOf, setRepeat, toggleParallel } from "../trace/wrap-steps.ts";
 
+const CASES = TIMING.flatMap(({ pairs: [pair] }) => (pair?.[0] === "branch" ? pair[1] : []));
+
 export function timingOf(diagram: Diagram, step: Step, dialect: Dialect): Map<string, string> {
   const seconds =
     step === diagram.steps[0] ? repeatOf(diagram, dialect) : ownSeconds(diagram, step, dialect);
-  const frame = branchOf(step, dialect);
-  const branch = frame && blockAttributes(frame).length === 0 ? frame.label : undefined;
+  const branch = caseOf(step, dialect);
   const timing = new Map<string, string>();
   if (step.arrow === "open") timing.set("async", "yes");
-  if (step.frames.some(dialect.isMiss)) timing.set("miss", "yes");
-  if (branch !== undefined)
-    timing.set(
-      "branch",
-      TIMING.some(({ pairs }) => pairs[0]?.[1] === branch) ? branch : "[] sometimes",
-    );
+  if (step.frames.some(dialect.isMiss) && !followsOwnLookup(diagram, step, dialect))
+    timing.set("miss", "yes");
+  if (branch !== undefined) timing.set("branch", branch);
   if (isBesidePrevious(diagram, step)) timing.set("parallel", "yes");
   if (seconds !== undefined) timing.set("every", intervalText(seconds));
   if (replyBefore(diagram, step)?.sent !== undefined) timing.set("replied", "yes");
   return timing;
+}
+
+/** The case in which a step runs. A branch of an `alt` counts only if it names a case that kata knows. */
+function caseOf(step: Step, dialect: Dialect): string | undefined {
+  const knownCase = ({ label }: Frame): string | undefined =>
+    CASES.find((it) => it === label.split("[]")[0]?.trim());
+  const frame = branchOf(step, dialect);
+  if (frame === undefined) return step.frames.map(knownCase).findLast(Boolean);
+  return blockAttributes(frame).length === 0 ? (knownCase(frame) ?? "[] sometimes") : undefined;
+}
+
+/**
+ * Whether a step's caller is itself reached only on a miss, and has since read data, as an origin shield does.
+ * A miss of that second cache needs a block inside the first.
+ */
+function followsOwnLookup({ steps }: Diagram, step: Step, dialect: Dialect): boolean {
+  const miss = step.frames.findLast(dialect.isMiss);
+  const earlier = steps
+    .slice(0, steps.indexOf(step))
+    .filter(({ frames }) => frames.some(({ line }) => line === miss?.line));
+  return (
+    earlier.some(({ from, to }) => to === step.from && from !== to) &&
+    earlier.some((it) => it.from === step.from && it.reading.parts[0]?.verb === "read")
+  );
 }
 
 /** An interval in the largest unit that divides it, such as `10m`. */
@@ -45,6 +68,8 @@ export function setTiming(
   const isOn = value !== undefined;
   if (name === "async") return changeStep(text, diagram, step, { arrow: isOn ? "open" : "solid" });
   if (name === "replied") return setReplyFirst(text, diagram, step, isOn);
+  if (name === "miss" && isOn && followsOwnLookup(diagram, step, dialect))
+    return setBranch(text, diagram, step, "miss", dialect);
   if (name === "miss") return setMiss(text, diagram, step, isOn, dialect);
   if (name === "branch") return setBranch(text, diagram, step, value, dialect);
   if (name === "parallel") return toggleParallel(text, diagram, step);

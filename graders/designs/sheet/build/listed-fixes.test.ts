@@ -1,0 +1,60 @@
+import { readdirSync } from "node:fs";
+import { expect, test } from "vitest";
+import { PACKAGE_ROOT } from "../../../files/package-root.ts";
+import { renderBlank } from "../../../worksheets/render-markdown.ts";
+import { loadSystem } from "../../authoring/open/load-system.ts";
+import { findSystem } from "../../authoring/open/open-system.ts";
+import { readWalkThroughFile } from "../../task/read-definition-file.ts";
+import {
+  buildLevel,
+  levelSheet,
+  workingFixes,
+  wrongFixes,
+} from "../../walk-through/level/build-level.ts";
+import { judgeLevel } from "../../walk-through/level/judge-level.ts";
+import { type Play, playScript } from "../../walk-through/play-script.ts";
+import { TYPED } from "../edit/dialect.ts";
+import { buildDesign, stepsIn } from "./fixtures/build-design.ts";
+import { partDifferences } from "./part-differences.ts";
+
+const SYSTEMS = readdirSync(`${PACKAGE_ROOT}/templates/worksheets/systems`, { withFileTypes: true })
+  .filter((it) => it.isDirectory())
+  .map(({ name }) => name);
+
+/** The fixes whose steps can be built, but then get another verdict. */
+const EXCEPTIONS: Readonly<Record<string, string>> = {
+  "recommendations: Score only the {{shortlist}} most watched videos":
+    "Only the answer to a retired question says that everybody gets the same shortlist.",
+};
+
+let levelCount = 0;
+
+test.for(SYSTEMS)("every listed fix of %s can be built, and gets its verdict", (slug) => {
+  const system = loadSystem(PACKAGE_ROOT, slug);
+  const text = readWalkThroughFile(findSystem(PACKAGE_ROOT, slug))!;
+  const { stages } = playScript(text, system, system.design!, renderBlank) as Play;
+  for (const stage of stages) {
+    const level = buildLevel(stage, stages);
+    if (typeof level === "string") continue;
+    levelCount += 1;
+    const reader = { subject: stage.judged.subject, dialect: TYPED };
+    for (const fix of [...workingFixes(stage), ...wrongFixes(stage)]) {
+      const name = `${slug}: ${fix.section.title}`;
+      const goal = levelSheet(stage, fix.judged.draft);
+      const built = buildDesign(reader, level.sheet, goal);
+      expect.soft(stepsIn(reader, built), name).toEqual(stepsIn(reader, goal));
+      // The board keeps a table that no step uses anymore.
+      const left = partDifferences(TYPED, built, goal).filter(
+        (it) => it.kind !== "table" || !it.isRemoved,
+      );
+      expect.soft(left, name).toEqual([]);
+      const { isSolved } = judgeLevel(reader.subject, level, built);
+      const hasSameVerdict = isSolved === (fix.outcome !== "fails");
+      expect.soft(hasSameVerdict, name).toBe(!Object.hasOwn(EXCEPTIONS, name));
+    }
+  }
+});
+
+test("that covers all levels", () => {
+  expect(levelCount).toBe(135);
+});
