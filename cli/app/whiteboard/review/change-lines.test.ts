@@ -1,39 +1,18 @@
 import { expect, test } from "vitest";
-import { loadSystem } from "../../../../graders/designs/authoring/open/load-system.ts";
+import { addBox, addEntries, setBoxCell, setPolicy } from "../../../../graders/designs/index.ts";
 import {
-  addBox,
-  addEntries,
-  readBoard,
-  readSheet,
-  setBoxCell,
-  setPolicy,
-} from "../../../../graders/designs/index.ts";
-import { setDiagramText } from "../../../../graders/designs/sheet/edit/edit-steps.ts";
-import { createVariant } from "../../../../graders/designs/task/variant.ts";
-import { PACKAGE_ROOT } from "../../../../graders/files/package-root.ts";
-import { renderMarkdown } from "../../../../graders/worksheets/render-markdown.ts";
-import { subjectOf } from "../state/subject-of.ts";
+  sample,
+  sheetWith,
+  subject,
+} from "../../../../graders/designs/sheet/build/fixtures/sample-place.ts";
 import { changeLines } from "./change-lines.ts";
-
-const system = loadSystem(PACKAGE_ROOT, "twitter");
-const ours = renderMarkdown({
-  variant: createVariant(system),
-  audience: "answers",
-  prefix: "decimal",
-  hints: false,
-  katas: [],
-});
-const subject = subjectOf(system, readSheet(ours).worksheet)!;
 
 const linesBetween = (before: string, after: string) =>
   changeLines(subject, before, after).flatMap(({ lines }) =>
     lines.map(({ state, text }) => `${state} ${text}`),
   );
 
-function withSteps(steps: readonly string[]): string {
-  const lines = ["sequenceDiagram", "Client->>Tweet service: post", ...steps];
-  return setDiagramText(ours, readBoard(ours).diagrams[0]!.fences[0]!, lines.join("\n"));
-}
+const withSteps = (steps: readonly string[]) => sheetWith("Client->>Tweet service: post", ...steps);
 
 const [WRITE, SEND, REPLY] = [
   "Tweet service->>Tweets DB: write tweets",
@@ -69,9 +48,9 @@ test.for<[string[], string[], string[]]>([
 });
 
 test("boxes, columns, keys and the policy are told in words", () => {
-  const withBox = setBoxCell(addBox(ours, "Archive", "kv"), "Archive", "shard key", "id");
+  const withBox = setBoxCell(addBox(sample, "Archive", "kv"), "Archive", "shard key", "id");
   const after = setPolicy(addEntries(withBox, "tweets", "sent, index (sent)"), "timeout=7s");
-  expect(linesBetween(setPolicy(ours, ""), after)).toEqual([
+  expect(linesBetween(setPolicy(sample, ""), after)).toEqual([
     "new A box, Archive (Key-value store)",
     "changed Archive: partition key id",
     "new A column sent in tweets",

@@ -113,6 +113,7 @@ function blankStep(difference: StepDifference, request: RequestDifference): Chan
   // "Without a lock" and the like only say what a new step does anyway.
   const clauses = added
     .filter(({ clause }) => was || action.own?.part.attributes.get(clause.attribute) !== "none")
+    .filter((it) => was || !isQuestion(it))
     .map((it) => blankClause(it, difference));
   if (was === undefined) {
     const text = [actionText(action, BLANK, verbToPick(action)), ...clauses].join(" ");
@@ -139,11 +140,16 @@ function verbToPick({ own, place }: Action): string | undefined {
   return own.where.length > 0 ? "update" : "insert or update";
 }
 
+/** Whether a detail answers a question of this problem, which no menu has. */
+function isQuestion({ clause: { attribute } }: Detail): boolean {
+  return !["set", "where", ...CLAUSES.map((it) => it.attribute)].includes(attribute);
+}
+
 /** A clause as the editor's button or slot names it. */
 function blankClause(detail: Detail, { action: { own } }: StepDifference): string {
   const { clause } = detail;
   if (clause.name === clause.attribute) return `${clause.name} ${BLANK} = ${BLANK}`;
-  if (detail !== JOINED && !CLAUSES.includes(clause)) return `+ an answer to “${clause.name}”`;
+  if (isQuestion(detail)) return `+ your answer when kata asks “${clause.name}”`;
   const isComplete = detail === JOINED || (own !== undefined && hasOneOption(clause, own.part));
   return `+ ${clause.name}${isComplete ? "" : ` ${BLANK}`}`;
 }
