@@ -1,14 +1,8 @@
 // @vitest-environment happy-dom
 import { screen, within } from "@testing-library/react";
 import { expect, test } from "vitest";
-import {
-  addArrow,
-  addBox,
-  addStep,
-  editSketch,
-  readBoard,
-} from "../../../graders/designs/index.ts";
-import { addStep } from "../../../graders/designs/sheet/edit/edit-steps.ts";
+import { addArrow, addBox, editSketch } from "../../../graders/designs/index.ts";
+import { trace } from "../../../graders/fixtures/traced-sheet.ts";
 import { box, button, click, fill, press, renderBoard } from "./fixtures/render-board.tsx";
 
 function drawn(sheet: string): string {
@@ -153,8 +147,7 @@ test("an undo during a question adds no step, and can be redone", () => {
 });
 
 test("a caller that kata took is dashed", () => {
-  const step = { from: "API", to: "DB", arrow: "solid", text: "write urls" } as const;
-  openTrace((sheet) => addStep(drawn(sheet), readBoard(drawn(sheet)).diagrams[0]!, step));
+  openTrace((sheet) => trace(drawn(sheet), "DB write urls #0"));
   click(/^Shorten/);
   expect(screen.getByTitle("kata inferred this caller").textContent).toBe("API");
   click(/^Step 1 API → DB/);
