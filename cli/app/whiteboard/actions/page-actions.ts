@@ -8,11 +8,11 @@ type Name = "undo" | "redo" | "fit" | "print" | "toggleRun" | "tidyUp" | "escape
 
 /** The actions that need no box. */
 export function pageActions(
-  { sheet, ui, hasBoard, isRunnable }: Whiteboard,
+  { sheet, editedSheet, ui, hasBoard, isRunnable }: Whiteboard,
   dispatch: Dispatch,
 ): Record<Name, Action> {
   const toggleRun = ui.isRunning ? dispatch.stopRunning : dispatch.startRunning;
-  const tidyUp = (): void => sheet.edit(tidiedUp);
+  const tidyUp = (): void => editedSheet.edit(tidiedUp);
   return {
     undo: {
       label: "Undo",
@@ -38,7 +38,7 @@ export function pageActions(
     },
     tidyUp: {
       label: "Tidy up",
-      perform: readPositions(sheet.text).size > 0 ? tidyUp : undefined,
+      perform: readPositions(editedSheet.text).size > 0 ? tidyUp : undefined,
     },
     escape: {
       label: "Clear the selection",

@@ -35,6 +35,8 @@ const STORE_COLUMN = 3;
 /** The rows of a column that are tried before the next column. */
 const ROWS = [0, 1, -1, 2];
 const ROWS_OF_BROKERS = [-1, 2, 1, 0];
+/** The width of a usual canvas, in heights. */
+const CANVAS_RATIO = 2.2;
 /** Only so many of a box's arrows, and of the boxes around them, have a say in its place. It keeps large boards quick. */
 const MAX = { neighbors: 4, lines: 32 };
 
@@ -54,7 +56,9 @@ export function freePlace(box: BoxContents, standing: Standing): Point {
     return (start && end && routesBetween(start, end)[0]) ?? [];
   });
   const [bounds, start] = [boundsOf(boxes), startingArea(boxes)];
-  const view = contains(start, bounds) ? start : grown(bounds, MARGIN);
+  // A box with arrows keeps the board compact. One without may as well go to the side, where it shrinks nothing.
+  const around = linked.length > 0 ? grown(bounds, MARGIN) : viewAround(bounds);
+  const view = contains(start, bounds) ? start : around;
   let best: { place: Point; cost: number } | undefined;
   for (const place of placesAround(neighbors, boxAt(room), boxes).filter(isFree)) {
     const cost = placingCost(boxAt(room, place), neighbors, { boxes, lines, view });
@@ -68,6 +72,13 @@ export function startingArea(boxes: readonly PlacedBox[]): Area {
   const { x, y } = originOf(boxes);
   const width = FIRST_PITCH + 4 * PITCH.x + BOX.width;
   return grown({ x, y: y - PITCH.y, width, height: 3 * PITCH.y + BOX.height }, MARGIN);
+}
+
+/** A canvas is wide, so a board that fills its height leaves room at both sides. */
+function viewAround(bounds: Area): Area {
+  const room = grown(bounds, MARGIN);
+  const width = Math.max(room.width, CANVAS_RATIO * room.height);
+  return { ...room, x: room.x - (width - room.width) / 2, width };
 }
 
 /** A store without rows is about to get one. */
