@@ -15,7 +15,7 @@ export interface Detail {
 }
 
 export const JOINED: Detail = {
-  clause: { name: "Join in a transaction", attribute: "commit" },
+  clause: { name: "One transaction with the previous step", attribute: "commit" },
   text: "in one transaction with the previous step",
 };
 

@@ -18,7 +18,7 @@ export interface StepTarget {
   readonly verbs: readonly string[];
 }
 
-const DURABLE_VERBS = ["read", "insert", "update", "upsert", "increment", "delete"];
+const DURABLE_VERBS = ["read", "insert", "update", "upsert", "delete"];
 const MEMORY_VERBS = ["read", "write", "increment", "delete"];
 
 /** The server that is at work where a new step goes. Undefined before the request has reached one. */

@@ -132,11 +132,13 @@ function blankStep(difference: StepDifference, request: RequestDifference): Chan
   return changes.length === 0 ? undefined : { state, caller: was.place.at.from, text };
 }
 
-/** A database's menu has no plain `write`. */
+/** A database's menu has neither a plain `write` nor `increment`. */
 function verbToPick({ own, place }: Action): string | undefined {
   const caller = findBox(readBoard(place.text), place.at.from);
   const target = tableTargets(place, caller).find(({ box }) => box.name === place.at.to);
-  if (own?.verb !== "write" || target?.verbs.includes("write") !== false) return own?.verb;
+  if (own?.part.verb !== "write" || target?.verbs.includes(own.verb) !== false) return own?.verb;
+  if (!target.verbs.includes("update")) return "write";
+  if (own.verb === "increment") return "update, with its verb changed to increment,";
   return own.where.length > 0 ? "update" : "insert or update";
 }
 

@@ -27,7 +27,7 @@ export function LevelHelp(props: LevelProps): ReactElement {
   return (
     <>
       {hints.slice(0, verdict.isSolved ? 0 : hintCount).map(({ title, body }, at) => (
-        <blockquote key={title} ref={takeFocus} tabIndex={-1} className="level-hint">
+        <blockquote key={title} ref={showWhole} tabIndex={-1} className="level-hint">
           <small>
             Hint {at + 1} of {hints.length}: {title}
           </small>
@@ -46,6 +46,12 @@ export function LevelHelp(props: LevelProps): ReactElement {
       </div>
     </>
   );
+}
+
+/** The column can end within a new hint. */
+function showWhole(hint: HTMLElement | null): void {
+  takeFocus(hint);
+  hint?.scrollIntoView({ block: "nearest" });
 }
 
 /** The author's idea, the parts that our fix needs, and its steps with blanks. */
