@@ -151,7 +151,7 @@ test("a caller that kata took is dashed", () => {
   click(/^Shorten/);
   expect(screen.getByTitle("kata inferred this caller").textContent).toBe("API");
   click(/^Step 1 API → DB/);
-  click(/^Box that makes the step/, / API$/, "Done");
+  click(/^Box that makes the step/, /^ API$/, "Done");
   expect(screen.queryByTitle("kata inferred this caller")).toBeNull();
 });
 
