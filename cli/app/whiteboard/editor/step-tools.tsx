@@ -1,6 +1,7 @@
 import type { ReactElement, ReactNode } from "react";
 import {
   type AppliedLine,
+  canJoinPrevious,
   canSwap,
   joinPrevious,
   lineOf,
@@ -16,8 +17,6 @@ interface Props {
   readonly place: StepPlace;
   readonly onApply: (applied: AppliedLine) => void;
 }
-
-const TRANSACTIONAL = new Set(["write", "delete", "send", "call"]);
 
 /** The buttons that add a step after this one, move it and delete it. */
 export function StepTools({ place }: Pick<Props, "place">): ReactElement {
@@ -52,7 +51,6 @@ export function StepTools({ place }: Pick<Props, "place">): ReactElement {
 
 /** Joins a step to the previous one in a transaction, whatever boxes they use, or splits a transaction. */
 export function TransactionButton({ place, onApply }: Props): ReactNode {
-  const { diagram, at: step } = place;
   const { parts } = lineOf(place);
   if (parts.length > 1)
     return (
@@ -63,12 +61,8 @@ export function TransactionButton({ place, onApply }: Props): ReactNode {
         Split the transaction
       </button>
     );
-  const canJoin =
-    diagram.steps[diagram.steps.indexOf(step) - 1]?.from === step.from &&
-    TRANSACTIONAL.has(parts[0]?.verb ?? "") &&
-    parts[0]?.attributes.get("commit") !== "together";
   return (
-    canJoin && (
+    canJoinPrevious(place) && (
       <button type="button" onClick={() => onApply(joinPrevious(place))}>
         <Icon name="up" /> One transaction with the previous step
       </button>

@@ -43,7 +43,7 @@ function hasTable({ own }: Action): boolean {
   return ["read", "write", "delete"].includes(own?.part.verb ?? "");
 }
 
-export function detailsOf({ own, isJoined, place }: Action): Detail[] {
+function detailsOf({ own, isJoined, place }: Action): Detail[] {
   if (own === undefined) return [];
   const details: Detail[] = [];
   for (const attribute of ["set", "where"]) {

@@ -42,7 +42,7 @@ test("a write to a database has a verb of its menu", () => {
   const write = "Tweet service->>Tweets DB: write tweets [set=sent:true, where=sent:false]";
   expect(hintsFor(addEntries(sheetWith(CALL, READ, write), "tweets", "sent"))).toEqual({
     parts: ["A column sent in tweets", "A change to “Post a tweet”"],
-    steps: ["update ___ in ___ set ___ = ___ where ___ = ___"],
+    steps: ["tweets: add a column ___", "update ___ in ___ set ___ = ___ where ___ = ___"],
   });
 });
 

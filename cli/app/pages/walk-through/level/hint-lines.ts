@@ -99,6 +99,8 @@ function blankSetting(part: PartDifference): string[] {
     const otherwise = part.isRemoved ? ", or leave that to kata" : "";
     return [`${part.box.name}: ${SETTING_NAMES[part.setting]} ${BLANK}${otherwise}`];
   }
+  if (part.kind === "column")
+    return [`${part.table}: ${part.isRemoved ? `remove ${part.column}` : `add a column ${BLANK}`}`];
   if (part.isRemoved) return [];
   if (part.kind === "key") return [`${KEY_NAMES[part.key.kind]} on ${BLANK} in ${part.table}`];
   if (part.kind !== "policy") return [];
@@ -116,7 +118,11 @@ function blankStep(difference: StepDifference, request: RequestDifference): Chan
     .filter((it) => was || !isQuestion(it))
     .map((it) => blankClause(it, difference));
   if (was === undefined) {
-    const text = [actionText(action, BLANK, verbToPick(action)), ...clauses].join(" ");
+    const start =
+      action.own?.verb === "relay"
+        ? `Send its changes to a queue: ${BLANK}`
+        : actionText(action, BLANK, verbToPick(action));
+    const text = [start, ...clauses].join(" ");
     return { state, caller, text, position: positionOf(difference, request) };
   }
   const changes = [
@@ -139,7 +145,9 @@ function verbToPick({ own, place }: Action): string | undefined {
   if (own?.part.verb !== "write" || target?.verbs.includes(own.verb) !== false) return own?.verb;
   if (!target.verbs.includes("update")) return "write";
   if (own.verb === "increment") return "update, with its verb changed to increment,";
-  return own.where.length > 0 ? "update" : "insert or update";
+  if (own.where.length > 0) return "update";
+  const isInsert = ["id", "onConflict"].some((it) => own.part.attributes.has(it));
+  return isInsert ? "insert" : "insert or update";
 }
 
 /** Whether a detail answers a question of this problem, which no menu has. */
