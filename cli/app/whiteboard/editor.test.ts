@@ -156,6 +156,13 @@ test("a change is graded once it is run, and Cancel takes all of it back", () =>
   expect(openChallenge()[1]).toBe("Passed");
 });
 
+test("a step that fans out says how often it runs", () => {
+  renderBoard("twitter", "answers");
+  click(box("Fan-out"));
+  expect(button(/write feeds/).textContent).toContain("about 200 times per request");
+  expect(button(/write tweets/).textContent).not.toContain("times per request");
+});
+
 test("Cancel keeps the record of help that was seen meanwhile", () => {
   const saved = renderReview("uber", SILENT);
   click("Describe this step", "I don’t know", "Cancel");

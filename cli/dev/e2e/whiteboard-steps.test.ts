@@ -48,7 +48,7 @@ describe("steps on the whiteboard", IN_BROWSER, () => {
     await page.getByRole("group", { name: "Add a clause" }).getByText("More").click();
     await board.button("Do not wait for it").click();
     await board.option("without waiting").click();
-    await page.keyboard.type("timer\n");
+    await page.keyboard.type("on a timer\n");
     expect(await seriousFaults(page)).toEqual([]);
     await board.button("10s").click();
     await board.button("Done").click();

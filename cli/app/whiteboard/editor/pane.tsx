@@ -28,7 +28,7 @@ export function Pane({
   const { close, cancel } = useEditor();
   return (
     <div className="editor-pane">
-      <header>
+      <header ref={bringIntoView}>
         <h2 ref={takesFocus ? takeFocus : undefined} tabIndex={-1}>
           {title}
         </h2>
@@ -43,4 +43,9 @@ export function Pane({
       {footer && <footer>{footer}</footer>}
     </div>
   );
+}
+
+/** On a narrow screen, the tray may be out of sight when the user taps the board. */
+function bringIntoView(header: HTMLElement | null): void {
+  header?.scrollIntoView({ block: "nearest" });
 }

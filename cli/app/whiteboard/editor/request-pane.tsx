@@ -76,6 +76,7 @@ export function RequestPane({ before, focus, marks }: Props): ReactElement {
           <StepList
             key={diagram.id}
             {...{ diagram, selected, inserted }}
+            graded={before}
             marks={marksNow(before, diagram, marks)}
             onStep={(step) => show({ kind: "step", index: diagram.steps.indexOf(step) })}
             onAdd={() => show({ kind: "new" })}

@@ -27,6 +27,7 @@ export function RequestSteps({
         <StepList
           key={diagram.id}
           {...{ diagram, marks, isBrief }}
+          graded={whiteboard}
           onStep={({ line }) => edit(line)}
           onAdd={() => edit("new")}
         />

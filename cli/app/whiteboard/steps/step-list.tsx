@@ -8,10 +8,11 @@ import {
   type StepPlace,
   UNKNOWN_VALUE,
 } from "../../../../graders/designs/index.ts";
-import { useWhiteboard } from "../state/whiteboard.ts";
+import { useWhiteboard, type Whiteboard } from "../state/whiteboard.ts";
 import { dialectOf } from "../text/dialect.ts";
 import { unescaped } from "../text/edit-message.ts";
 import { listSteps } from "./listed-steps.ts";
+import { repeatsOf } from "./repeats-of.ts";
 
 /** A highlight on the step at a line of the sheet. */
 export interface StepMark {
@@ -26,6 +27,8 @@ export interface StepMark {
 interface Props {
   readonly diagram: Diagram;
   readonly marks: readonly StepMark[];
+  /** The whiteboard with the latest grade. */
+  readonly graded: Whiteboard;
   readonly selected?: readonly Step[];
   /** Whether a long request shows only the marked steps and their neighbors. */
   readonly isBrief?: boolean;
@@ -41,7 +44,7 @@ const PREPOSITIONS: Readonly<Record<string, string>> = { call: "", work: "in" };
 
 /** A request's steps, under the names of the boxes that make them. Calls that only pass the request on are folded. */
 export function StepList(props: Props): ReactNode {
-  const { diagram, marks, selected = [], isBrief = false, inserted, onStep, onAdd } = props;
+  const { diagram, marks, graded, selected = [], isBrief = false, inserted, onStep, onAdd } = props;
   const { sheet, board, subject } = useWhiteboard();
   const [showsAll, setShowsAll] = useState(false);
   const list = useRef<HTMLDivElement>(null);
@@ -80,6 +83,7 @@ export function StepList(props: Props): ReactNode {
       >
         <i>{number ?? "·"}</i>{" "}
         <StepWords place={{ text: sheet.text, subject, dialect, diagram, at: step }} />{" "}
+        <Repeats count={repeatsOf(graded, diagram, step)} />
         {markOf(step)?.tag && <em>{markOf(step)?.tag}</em>}
       </button>
     </li>
@@ -102,6 +106,16 @@ export function StepList(props: Props): ReactNode {
         )}
       </div>
     </div>
+  );
+}
+
+function Repeats({ count }: { readonly count: number | undefined }): ReactNode {
+  return (
+    count && (
+      <span className="step-details soft">
+        about {count.toLocaleString("en")} times per request{" "}
+      </span>
+    )
   );
 }
 
