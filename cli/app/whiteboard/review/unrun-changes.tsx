@@ -1,4 +1,4 @@
-import { type ReactNode, useMemo } from "react";
+import { type ReactNode, useDeferredValue, useMemo } from "react";
 import { useWhiteboard } from "../state/whiteboard.ts";
 import { ChangeGroups } from "./change-groups.tsx";
 import { changeLines } from "./change-lines.ts";
@@ -6,7 +6,10 @@ import { changeLines } from "./change-lines.ts";
 /** What the user has changed since the editor opened. The results beside it are from before. */
 export function UnrunChanges(): ReactNode {
   const { subject, sheet, editedSheet } = useWhiteboard();
-  const [before, after] = [sheet.text, editedSheet.text];
+  const before = sheet.text;
+  // The comparison reads both sheets again, which must not hold up a pick.
+  const deferred = useDeferredValue(editedSheet.text);
+  const after = editedSheet.text === before ? before : deferred;
   const groups = useMemo(
     () => (subject && before !== after ? changeLines(subject, before, after) : []),
     [subject, before, after],
