@@ -54,6 +54,20 @@ test("picks and the line are one step, and each updates the other", () => {
   expect(textOf(".editor-sentence")).not.toContain("owner");
 });
 
+test("a typed step is made by the box on show, and kata asks if two boxes could make the first", () => {
+  const saved = openEditor();
+  click("+ Background job", "New Worker", "read urls in DB");
+  fireEvent.change(screen.getByLabelText("Request"), { target: { value: "shorten" } });
+  fill("New step", "write clicks");
+  press("Enter");
+  expect(textOf(".editor-line")).toContain("Which box makes this step to DB?");
+  expect(saved()).not.toContain("write clicks");
+  click("Worker");
+  fill("New step", "read urls");
+  press("Enter");
+  expect(saved()).toContain("Worker->>DB: write clicks\n  Worker->>DB: read urls");
+});
+
 test("a comparison that kata cannot check is refused, and says what to do", () => {
   const saved = openEditor();
   click("read urls in DB", "Add a condition");

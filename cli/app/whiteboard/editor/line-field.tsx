@@ -1,5 +1,6 @@
 import { type ReactElement, useEffect, useId, useRef, useState } from "react";
 import {
+  addTypedStep,
   type AppliedLine,
   applyLine,
   type Clause,
@@ -20,7 +21,7 @@ interface Props {
   readonly place: LinePlace;
   /** Why the last pick was refused, or what else it has changed. */
   readonly notice: string | undefined;
-  /** The box that the user has chosen to make a new step. */
+  /** The box that makes a new step, unless the line names another. */
   readonly caller?: string | undefined;
   readonly takesFocus?: boolean | undefined;
   readonly onApply: (applied: AppliedLine) => void;
@@ -39,9 +40,8 @@ export function LineField(props: Props): ReactElement {
   const [draft, setDraft] = useState<string>();
   const typed = draft ?? initial;
   const isChanged = typed.trim() !== "" && typed.trim() !== initial;
-  const applied = isChanged
-    ? applyLine(caller && !/->|→/.test(typed) ? `${caller} -> : ${typed}` : typed, place)
-    : undefined;
+  const read = typeof at === "number" ? addTypedStep : applyLine;
+  const applied = isChanged ? read(typed, place, caller) : undefined;
   const submit = (line = applied): boolean => {
     if (line?.result !== undefined) {
       setDraft(undefined);

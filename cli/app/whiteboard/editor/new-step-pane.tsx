@@ -101,7 +101,7 @@ export function NewStepPane({ focus }: { readonly focus: NewStepFocus }): ReactE
       footer={
         <LineField
           place={place}
-          caller={chosen}
+          caller={caller?.name}
           notice={notice}
           takesFocus={focus.isTyping}
           onApply={addTyped}

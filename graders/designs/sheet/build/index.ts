@@ -48,3 +48,4 @@ export {
 } from "./step-targets.ts";
 export { addEntries, addKey, type KeyKind, removeEntry, tableEntries } from "./table-actions.ts";
 export { VERB_MEANINGS } from "./verbs.ts";
+export { addTypedStep } from "./add-typed-step.ts";

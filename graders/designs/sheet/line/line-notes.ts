@@ -19,6 +19,7 @@ const NOTES = {
     `Which box gets “${name}”? Start with “Caller -> Target:”.`,
   "no-caller": ({ name }: Params): string =>
     `Which box calls ${name}? Start with “Caller -> ${name}:”.`,
+  "which-caller": ({ name }: Params): string => `Which box makes this step to ${name}?`,
   impossible: ({ name }: Params): string =>
     `kata reads “${name}”, which is not possible between these boxes, or at this position.`,
   unchanged: (): string => "This changes nothing that kata grades.",
