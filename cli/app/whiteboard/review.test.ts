@@ -3,7 +3,7 @@ import { fireEvent, screen } from "@testing-library/react";
 import { expect, test } from "vitest";
 import { withoutValues } from "../../../graders/fixtures/answers-without-values.ts";
 import { setBoxCell } from "../../../graders/designs/sheet/edit/edit-boxes.ts";
-import { click, fill, pageOf, press, renderBoard } from "./fixtures/render-board.tsx";
+import { click, fill, pageOf, renderBoard } from "./fixtures/render-board.tsx";
 import {
   choose,
   openChallenge,

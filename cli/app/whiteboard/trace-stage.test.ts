@@ -55,9 +55,10 @@ test("no click is lost silently while a question is open", () => {
   screen.getByText(/^kata added no step/);
   click("write urls in DB", box("Kafka"));
   expect(saved()).not.toContain("write urls");
-  screen.getByText(/^kata added no step for “Who writes urls\?”/);
+  screen.getByText("First answer the open question, or close it.");
+  expect(screen.getByRole("dialog").textContent).toContain("Who writes urls?");
   click("Next request");
-  screen.getByText(/^kata added no step for “.* Kafka\?”/);
+  screen.getByText(/^kata added no step for “Who writes urls\?”/);
 });
 
 test("a step takes another caller, and a store can relay", () => {

@@ -125,7 +125,12 @@ export function Palette({ drawing, tool, onTool, prompt }: Props): ReactElement 
         More
       </button>
       <hr />
-      <button type="button" aria-disabled={tidyUp.perform === undefined} onClick={tidyUp.perform}>
+      <button
+        type="button"
+        className="draw-tidy"
+        aria-disabled={tidyUp.perform === undefined}
+        onClick={tidyUp.perform}
+      >
         <Icon name="tidy" />
         {tidyUp.label}
       </button>

@@ -139,7 +139,6 @@ export function BoxPane({ box, focus }: { box: Box; focus: BoxFocus }): ReactEle
   return (
     <Pane
       title={<span translate="no">{name}</span>}
-      subtitle={<small className="soft">{KINDS[kind].name}</small>}
       tools={
         <>
           {hasLoad && (

@@ -19,7 +19,10 @@ export function Picker({ title, onClose, children }: Props): ReactElement {
       });
     return () => {
       if (document.activeElement !== document.body) return;
-      const next = opener instanceof HTMLElement && opener.isConnected ? opener : heading;
+      const next =
+        opener instanceof HTMLElement && opener.isConnected && opener.closest(".editor-pane")
+          ? opener
+          : heading;
       next?.focus({ preventScroll: true });
     };
   }, []);

@@ -71,6 +71,11 @@ export function TableForm({ row, onOpen }: Props): ReactElement {
         ))}
         <Entry isFirst label="New column" placeholder="Add a column" onEnter={addColumns} />
       </div>
+      {entries?.some((it) => / where /i.test(it)) && (
+        <p className="soft">
+          kata does not check a key’s condition, and applies the key to all rows.
+        </p>
+      )}
       {table && entries === undefined && (
         <textarea
           key={text}

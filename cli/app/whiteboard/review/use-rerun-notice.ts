@@ -24,7 +24,10 @@ export function useRerunNotice(items: readonly OpenItem[]): string {
   const [last, setLast] = useState({ design, problems, notice: "" });
   const isSame = problems.join() === last.problems.join();
   if (design !== last.design || !isSame) {
-    let notice = isSame ? "your change did not fix this" : "ran again, and found another problem";
+    const [next] = items;
+    const isAsking = next?.kind === "choose" && next.question.assumes === undefined;
+    const news = isAsking ? "has a question" : "found another problem";
+    let notice = isSame ? "your change did not fix this" : `ran again, and ${news}`;
     if (
       problems.length < last.problems.length &&
       problems.every((it) => last.problems.includes(it))

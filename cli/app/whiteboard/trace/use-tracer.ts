@@ -76,19 +76,18 @@ export function useTracer(diagram: Diagram): Tracer {
     const last = steps.at(-1);
     if (last) dispatch.chooseCaller(callerKey(diagram, last, last.words));
   };
-  const take = (way: Way, more: Gesture = {}): void => {
+  const take = (way: Way): void => {
     hover(undefined);
-    if (way.steps.length === 0) return setStored({ moment, from: way.boxes[0]?.name, ...more });
+    if (way.steps.length === 0) return setStored({ moment, from: way.boxes[0]?.name });
     const changed = takeWay(sheet.text, place, way, dialect);
     const now = diagramNow(changed, diagram);
     const added = now.steps.length - diagram.steps.length;
     sheet.edit(keepingPlaces(() => changed));
     if (from === way.steps.at(-1)?.from) confirmCaller(way);
     const next = [diagram.id, count + added];
-    setStored({ moment: next, notice: noticeOf(way), ...more });
+    setStored({ moment: next, notice: noticeOf(way) });
   };
-  /** Handles a click. `earlier` is a notice about the previous click that must still be shown. */
-  const follow = (clicked: Click, earlier?: string): void => {
+  const follow = (clicked: Click): void => {
     const found = findWays(place, clicked);
     const [way, ...others] = found;
     const isEmpty = rowsIn(board, clicked.box, dialect).length === 0;
@@ -102,24 +101,21 @@ export function useTracer(diagram: Diagram): Tracer {
       callerKey(diagram, previous, previous.text) === callerKey(diagram, only, only.words);
     if (clicked.box === from && clicked.access === undefined) setStored(undefined);
     // A second click on the same button opens its step, which can be deleted there.
-    else if (isRepeat && earlier === undefined)
-      dispatch.openEditor({ kind: "step", index: count - 1 }, diagram.id);
-    else if (way !== undefined && others.length === 0 && !needsRow)
-      take(way, { notice: [earlier, noticeOf(way)].join(" ").trim() || undefined });
+    else if (isRepeat) dispatch.openEditor({ kind: "step", index: count - 1 }, diagram.id);
+    else if (way !== undefined && others.length === 0 && !needsRow) take(way);
     else if (way !== undefined || needsRow)
       setStored({
         moment,
         from,
         asked: clicked,
         unanswered: needsRow ? undefined : unansweredOf(clicked, found),
-        notice: earlier,
       });
     else setStored({ moment, from, notice: "First click the box at which this starts." });
   };
-  // A click elsewhere drops an open question about the route, and says so.
+  // A click elsewhere would lose the step that the open question is about.
   const click = (clicked: Click): void => {
-    if (unanswered === undefined || JSON.stringify(clicked) !== JSON.stringify(asked))
-      follow(clicked, unanswered);
+    if (!isChoosing) follow(clicked);
+    else setStored({ ...gesture, moment, notice: "First answer the open question, or close it." });
   };
 
   const relay = (): void => {

@@ -24,8 +24,7 @@ interface Match {
   readonly score: number;
 }
 
-export const NEGATION: RegExp =
-  /\b(?:no|not|non|never|without|avoid|disable|dont|instead of|\w+n't)\b/gi;
+const NEGATION: RegExp = /\b(?:no|not|non|never|without|avoid|disable|dont|instead of|\w+n't)\b/gi;
 /** In "only if it is not expired", the negation is about the row and not about a technique. */
 const NEGATED_CONDITION =
   /(?<=\b(?:if|where|check|long as) .*)\b(?:not?|\w+n't) (?:yet |already |been )*(?!yet|already|exist|present|there|in |cached|found|ttl|lock\b|retr)\w+/gi;
@@ -36,7 +35,7 @@ const COUNTS =
 const SKIPPED = new Set("a an the and as with of is it its to use using do does".split(" "));
 
 /** The stems of the words that carry meaning. Every negation becomes "no". */
-export const stemsOf: (text: string) => string[] = memoized((text) => {
+const stemsOf: (text: string) => string[] = memoized((text) => {
   const plain = wordsOf(
     text.replace(/(\w+)(?:-free|less)\b/gi, (all, it) => (it === "un" ? all : `no ${it}`)),
   ).join(" ");
