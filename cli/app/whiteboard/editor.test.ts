@@ -68,6 +68,14 @@ test("a typed step is made by the box on show, and kata asks if two boxes could 
   expect(saved()).toContain("Worker->>DB: write clicks\n  Worker->>DB: read urls");
 });
 
+test("a pick replaces a half-typed line", () => {
+  const saved = openEditor();
+  click("insert urls in DB");
+  fill("Step", "delete urls");
+  click(/Expires after$/, "1h", "Done");
+  expect(saved()).toContain("write urls [mode=insert, ttl=1h]");
+});
+
 test("a comparison that kata cannot check is refused, and says what to do", () => {
   const saved = openEditor();
   click("read urls in DB", "Add a condition");

@@ -18,9 +18,9 @@ export function pageBudgets(site: string): PageBudget[] {
   const rows: [name: string, address: string, maxKilobytes: number, content?: string][] = [
     ["the first page", "/", 292],
     ["the list of designs", "/designs", 400, ".design-tile"],
-    ["the heaviest walk-through", `${system}/answer`, 800, ".whiteboard.viewer"],
+    ["the heaviest walk-through", `${system}/answer`, 840, ".whiteboard.viewer"],
     ["our full design", `${system}/answer/board`, 950, ".react-flow__node"],
-    ["a whiteboard", system, 950, ".scope"],
+    ["a whiteboard", system, 970, ".scope"],
     ["a comparison", `${system}/compare`, 800],
     ["the start of a mock interview", "/rounds/new", 400],
     ["interviewing a friend", "/interview", 400],

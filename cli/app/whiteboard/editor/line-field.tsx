@@ -37,8 +37,10 @@ export function LineField(props: Props): ReactElement {
   const { at, part = 0 } = place;
   const old = lineOf(place);
   const initial = printLine(old);
-  const [draft, setDraft] = useState<string>();
-  const typed = draft ?? initial;
+  // A pick changes the step's line, and replaces what was typed before it.
+  const [draft, keepDraft] = useState<{ initial: string; typed: string | undefined }>();
+  const setDraft = (words: string | undefined): void => keepDraft({ initial, typed: words });
+  const typed = (draft?.initial === initial ? draft.typed : undefined) ?? initial;
   const isChanged = typed.trim() !== "" && typed.trim() !== initial;
   const read = typeof at === "number" ? addTypedStep : applyLine;
   const applied = isChanged ? read(typed, place, caller) : undefined;

@@ -3,7 +3,7 @@ import { plainArrowsOf, rowsIn } from "../edit/board-contents.ts";
 import { TYPED } from "../edit/dialect.ts";
 import { moveRow } from "../edit/edit-rows.ts";
 import { readBoard } from "../edit/read-board.ts";
-import { addRegistry, cacheRow, queueSteps } from "./reroute.ts";
+import { cacheRow, queueSteps } from "./reroute.ts";
 
 const BOOKS = { box: "DB", name: "books" };
 
@@ -77,13 +77,5 @@ test("a worker takes over a step and the later ones, but not the response", () =
     "Worker>Worker work scan",
     "Worker>KV write pages",
     "API>User 200",
-  ]);
-});
-
-test("a registry is written when a client connects, and read before the routed step", () => {
-  const sheet = sheetWith("User->>API: hold", "API-)User: push [route=registry]");
-  expect(stepsIn(addRegistry(sheet, "API")).slice(2, 4)).toEqual([
-    "API>Registry write sessions",
-    "API>Registry read sessions",
   ]);
 });

@@ -98,20 +98,3 @@ function spareName(text: string, noun: "Queue" | "Worker"): string {
   const spare = boxes.find(({ name, kind }) => kind === noun.toLowerCase() && !used.includes(name));
   return spare?.name ?? freeName(text, noun);
 }
-
-/** Adds a connection registry: these servers record each connection, and each step that is routed by it looks there first. */
-export function addRegistry(text: string, servers: string): string {
-  const to = freeName(text, "Registry");
-  let result = addBox(text, to, "cache");
-  for (const diagram of readBoard(result).diagrams.toSorted((a, b) => b.line - a.line))
-    for (const step of diagram.steps.toReversed()) {
-      const add = (from: string, words: string, side: "before" | "after"): string =>
-        addStepBeside(result, diagram, step, { from, to, arrow: "solid", text: words }, side);
-      const [part] = step.reading.parts;
-      if (part?.attributes.get("route") === "registry")
-        result = add(step.from, "read sessions", "before");
-      else if (step.to === servers && part?.verb === "hold")
-        result = add(servers, "write sessions", "after");
-    }
-  return result;
-}
