@@ -7,7 +7,10 @@ import {
   folderOf,
   readWalkThroughFile,
 } from "../../../graders/designs/task/read-definition-file.ts";
+import { layoutOf } from "../../../graders/designs/walk-through/layout.ts";
 import { outlineOf } from "../../../graders/designs/walk-through/outline.ts";
+import { readScript } from "../../../graders/designs/walk-through/read-script.ts";
+import { DIRECTIVES } from "../../../graders/designs/walk-through/script.ts";
 import { PACKAGE_ROOT } from "../../../graders/files/package-root.ts";
 import { taughtSystem } from "../../../graders/study/plan/design-plan/design-syllabus.ts";
 import { SAMPLED_SYSTEMS } from "../../../graders/fixtures/sampled-systems.ts";
@@ -16,7 +19,7 @@ import { FORMATS } from "../../../graders/worksheets/verify-definition.ts";
 const MAIN_SYSTEMS = ["url-shortener", "twitter", "uber", "whatsapp", "netflix"];
 /** The only remark that our systems may have. */
 const NOT_A_LEVEL =
-  /^.*[/\\]([\w-]+)[/\\]walk-through\.md:\d+: This stage is not a level.*\n(?: .*\n)*/gm;
+  /^.*[/\\]([\w-]+)[/\\]walk-through\.md:(\d+): This stage is not a level.*\n(?: .*\n)*/gm;
 
 // This is the proof of our systems. The limit only ends a hang.
 test("at least 30 systems have no findings, 12 wrong worksheets each, and 135 levels in all", async () => {
@@ -31,13 +34,11 @@ test("at least 30 systems have no findings, 12 wrong worksheets each, and 135 le
   );
   const others = [...stdout.matchAll(NOT_A_LEVEL)].map(([, slug]) => slug!);
   expect(stages.length - others.length).toBe(135);
+  const places = [...stdout.matchAll(NOT_A_LEVEL)].map(([, slug, line]) => `${slug}:${line}`);
   for (const [slug, file] of findSystems(PACKAGE_ROOT)) {
-    const ids = outlineOf(readWalkThroughFile(file) ?? "").map(({ id }) => id);
-    const planned = taughtSystem(slug)!.stages;
-    expect(planned, slug).toEqual(ids.map((id, at) => planned[at] && id));
-    expect(planned.filter((id) => id === null).length).toBe(
-      others.filter((it) => it === slug).length,
-    );
+    const script = readScript(readWalkThroughFile(file) ?? "", DIRECTIVES, () => {});
+    const isLevel = layoutOf(script).stages.map(({ line }) => !places.includes(`${slug}:${line}`));
+    expect(taughtSystem(slug)!.stages.map(Boolean), `${slug} in designs.json`).toEqual(isLevel);
   }
   expect(others.filter((slug) => MAIN_SYSTEMS.includes(slug)).length).toBeLessThanOrEqual(3);
 }, 1_800_000);

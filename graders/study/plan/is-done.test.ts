@@ -152,12 +152,13 @@ test.each([1, 2])("in a plan of edition %i, a worksheet is done at 40 points", (
   expect([isDoneAt(39), isDoneAt(40)]).toEqual([false, true]);
 });
 
-test("a beginner's levels are done once they are solved, and not by opening the ending", () => {
+test("a beginner's level is done once it is solved, and all levels as one step also at the ending", () => {
   const solved = levelsOf("uber").map(({ id }) => ({ kind: "solved", stage: id }));
   const isDoneWith = (walked: object[], step?: number): boolean =>
     isDoneAfter({ kind: "walk-through", slug: "uber", step }, { walked, isBeginner: true });
   const { number } = levelsOf("uber")[0]!;
-  expect(isDoneWith([...solved.slice(1), ENDING])).toBe(false);
+  expect(isDoneWith([...solved.slice(1), ENDING])).toBe(true);
+  expect(isDoneWith(solved.slice(1))).toBe(false);
   expect(isDoneWith([...solved.slice(1), ENDING], number)).toBe(false);
   expect(isDoneWith(solved.slice(0, 1), number)).toBe(true);
   expect(isDoneWith(solved)).toBe(true);

@@ -11,11 +11,13 @@ const WHOLE_WORKSHEET_MINUTES = 45;
 
 /**
  * The milestones that say that the item with this key was skipped. A scaling round stands where
- * earlier plans had level 1 or 2 of its kata, so those skips carry over.
+ * earlier plans had level 1 or 2 of its kata, and a level where they had its whole walk-through, so
+ * those skips carry over.
  */
 export function skipMilestones(key: string): `skipped ${string}`[] {
-  const [kind, slug] = key.split(" ");
+  const [kind, slug, stage] = key.split(" ");
   const earlier = kind === "scaling" ? [`level ${slug} 1`, `level ${slug} 2`] : [];
+  if (kind === "walk-through" && stage !== undefined) earlier.push(`walk-through ${slug}`);
   return [key, ...earlier].map((it) => `skipped ${it}` as const);
 }
 

@@ -20,8 +20,8 @@ export function levelSteps(system: string): string[] {
 }
 
 /**
- * The event that completes a walk-through's step. A beginner must solve its level, or all levels if it names none.
- * Anybody else has designed the system already, and only needs to reach the end.
+ * The event that completes a walk-through's step. A level must be solved. A whole walk-through is done at its end,
+ * or, in a stored plan that gives a beginner all levels as one step, also once they are all solved.
  */
 export function completingEvent(
   { slug, step }: PlanItem,
@@ -29,10 +29,11 @@ export function completingEvent(
   isBeginner: boolean | undefined,
 ): WalkThroughEvent | undefined {
   const events = log.filter(({ system }) => system === slug);
-  const levels = levelsOf(slug).filter(({ number }) => step === undefined || number === step);
-  if (!isBeginner || levels.length === 0)
-    return events.find((it) => it.kind === "opened" && it.stage === null);
-  const solutions = levels.map(({ id }) => events.findIndex((it) => solves(it, id)));
+  const ending = events.find((it) => it.kind === "opened" && it.stage === null);
+  if (step === undefined && (ending !== undefined || !isBeginner)) return ending;
+  const solutions = levelsOf(slug)
+    .filter(({ number }) => step === undefined || number === step)
+    .map(({ id }) => events.findIndex((it) => solves(it, id)));
   return solutions.includes(-1) ? undefined : events[Math.max(...solutions)];
 }
 

@@ -44,9 +44,9 @@ export function scheduleBeginner(request: ScheduleRequest): readonly DaySteps[] 
 
   let [lessonDay, levelsDay] = [today, today];
   for (const system of systemsToLearn(request)) {
-    // A stored plan may have all levels as one step, which is finished or skipped.
+    // A stored plan may have all levels as one step, which stays if it is finished.
     const whole = `walk-through ${system.slug}`;
-    const levels = isOpen(whole) ? levelSteps(system.slug) : [];
+    const levels = table.isRequired(whole) ? [] : levelSteps(system.slug);
     const { before, after } = lessonsAround(system, table, request);
     lessonDay = place(levels, Math.max(levelsDay, place(before, lessonDay)));
     const lastLevelDay = Math.max(
