@@ -51,6 +51,11 @@ const ROWS: Record<Limit, string> = {
   diagramSteps: "design: steps of a diagram",
   diagramNesting: "design: nested blocks of a diagram",
   worksheetLineCharacters: "worksheet: characters of a row, step or line of text",
+  drawing: "imported drawing: file",
+  drawingCharacters: "imported drawing: characters, except in Excalidraw",
+  drawingLines: "imported drawing: lines of a diagram",
+  drawingArrows: "imported drawing: arrows",
+  drawingElements: "imported drawing: Excalidraw elements",
   pipe: "a pipe: wait for its end",
 };
 

@@ -8,6 +8,7 @@ export const MAX_BYTES = {
   worksheet: MB,
   /** Larger than `worksheet`, so that a saved page or a PDF can be recognized and reported. */
   worksheetFile: 10 * MB,
+  drawing: 10 * MB,
   definition: MB,
   setFile: 100 * KB,
   share: 4 * MIB,
@@ -45,6 +46,12 @@ export const MAX_COUNT = {
   diagramSteps: 100,
   diagramNesting: 20,
   worksheetLineCharacters: 2_000,
+  /** Of an imported text. An Excalidraw file may be longer, since it holds images. */
+  drawingCharacters: 200_000,
+  drawingLines: 2_000,
+  drawingArrows: 300,
+  /** Finding what names an Excalidraw shape compares each element with every other. */
+  drawingElements: 5_000,
   shares: 500,
   sharesInZip: 50,
   sharedSourceCharacters: 200_000,

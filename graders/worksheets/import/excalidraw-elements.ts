@@ -20,6 +20,9 @@ export interface SceneElement {
   readonly hasEndHead: boolean;
 }
 
+/** Only a damaged file has larger ones, with which boxes could not be placed. */
+const MAX_COORDINATE = 1e9;
+
 type Fields = Readonly<Record<string, unknown>>;
 
 /** The elements of an `.excalidraw` file or of Excalidraw's clipboard, except deleted ones. Undefined if it is neither. */
@@ -81,5 +84,5 @@ function stringOf(value: unknown): string {
 }
 
 function numberOf(value: unknown): number {
-  return typeof value === "number" && Number.isFinite(value) ? value : 0;
+  return typeof value === "number" && Math.abs(value) < MAX_COORDINATE ? value : 0;
 }

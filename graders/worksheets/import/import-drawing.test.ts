@@ -112,6 +112,19 @@ describe("Mermaid", () => {
   });
 });
 
+test("diagrams without fences are read one by one, and the namesakes within one stay apart", () => {
+  expect(outline("graph TD\na[API] --> b[API]\n\nsequenceDiagram\nAPI->>DB: read")).toEqual({
+    boxes: ["API", "API 2", "DB"],
+    arrows: ["API>API 2", "API>DB read"],
+    omitted: ["message-order"],
+  });
+});
+
+test("a name with an invisible character keeps its arrows", () => {
+  const sheet = applyImport(SHEET, planOf("graph TD\na[API\u200B] --> b[Data\u00ADbase]"));
+  expect(plainArrowsOf(readBoard(sheet))).toEqual([{ from: "API", to: "Database" }]);
+});
+
 test("lines of arrows may be a list, with a heading and labels", () => {
   expect(outline("Writes\n- Client -> Load balancer -> API\n- api → APNs / FCM: push")).toEqual({
     boxes: ["Client", "Load balancer", "API", "APNs / FCM"],
@@ -175,6 +188,18 @@ describe("Excalidraw", () => {
     expect(named.arrows.at(-1)).toMatchObject({ from: "API", to: "Kafka" });
   });
 
+  test("the details below a title are listed as left out", () => {
+    expect(outline(scene(labeledShape("a", "API\n- auth\n- limits", 0, 0)))).toMatchObject({
+      boxes: ["API"],
+      omitted: ["loose-text - auth - limits"],
+    });
+  });
+
+  test("a damaged coordinate counts as 0", () => {
+    const [box] = planOf(scene(labeledShape("a", "API", 1e300, 0))).boxes;
+    expect(box?.center).toEqual(planOf(scene(PAIR)).boxes[0]?.center);
+  });
+
   test("frames and borders are no boxes, and shapes with the same text stay apart", () => {
     const around = { x: -50, y: -50, width: 600, height: 200 };
     const elements = [
@@ -194,6 +219,7 @@ describe("Excalidraw", () => {
 
 test.each([
   ["We take a link.\nThen we store it -> fast.\nThat is all.", "no-drawing"],
+  ["`".repeat(190_000), "no-drawing"],
   ["Postgres", "no-drawing"],
   ['{"name": "kata"}', "no-drawing"],
   ["flowchart LR", "no-boxes"],

@@ -1,4 +1,5 @@
 import { MAX_NAME_LENGTH } from "../../designs/sheet/edit/edit-boxes.ts";
+import { MAX_COUNT } from "../../model/input-limits.ts";
 import { sceneElements } from "./excalidraw-elements.ts";
 import { type Figure, figuresOf, isBorder } from "./excalidraw-figures.ts";
 import {
@@ -9,14 +10,11 @@ import {
   type Refusal,
 } from "./imported-drawing.ts";
 
-/** Finding what names a shape compares each element with every other. */
-const MAX_ELEMENTS = 5000;
-
 /** Reads an `.excalidraw` file or Excalidraw's clipboard. Only an arrow that is bound at both ends says what it joins. */
 export function importExcalidraw(json: string): ImportedDrawing | Refusal {
   const elements = sceneElements(json);
   if (elements === undefined) return { refused: "broken-excalidraw" };
-  if (elements.length > MAX_ELEMENTS) return { refused: "too-large" };
+  if (elements.length > MAX_COUNT.drawingElements) return { refused: "too-large" };
   const figures = figuresOf(elements);
   const borders = new Set(figures.filter((figure) => isBorder(figure, figures)));
   const figureWith = new Map(

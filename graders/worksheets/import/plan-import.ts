@@ -68,7 +68,7 @@ export function planImport(
   return {
     boxes: withOwnClient(board, boxes),
     arrows,
-    omissions: [...omissions, ...drawing.omissions],
+    omissions: [...omissions, ...drawing.boxes.flatMap(omittedDetails), ...drawing.omissions],
     isOverfull: board.boxes.length + added.length > MAX_COUNT.designBoxes,
   };
 }
@@ -95,12 +95,22 @@ function distinctNames(boxes: readonly ImportedBox[]): string[] {
   });
 }
 
-/** The text without the marks that a name cannot hold. Of a title with details below it, only the title. */
+/** The title without the marks that a name cannot hold. */
 function nameIn(text: string): string {
+  return oneLine(partsOf(text).title.replace(/[|:;,*`#\\]|%%|<!--|-+[>)]/g, " "));
+}
+
+function omittedDetails({ text }: ImportedBox): Omission[] {
+  const { details } = partsOf(text);
+  return details === "" ? [] : [{ reason: "loose-text", text: details }];
+}
+
+/** The lines below the first are details if they are a list, or too long for a name. */
+function partsOf(text: string): { title: string; details: string } {
   const [title = "", ...details] = text.split("\n");
   const hasDetails =
     text.length > MAX_NAME_LENGTH || details.some((line) => /^\s*[-*•]/.test(line));
-  return oneLine((hasDetails ? title : text).replace(/[|:;,*`#\\]|%%|<!--|-+[>)]/g, " "));
+  return hasDetails ? { title, details: oneLine(details.join(" ")) } : { title: text, details: "" };
 }
 
 function kindOf(
@@ -153,6 +163,10 @@ function withWords(label: string, words: string): string {
   return label === "" ? words : `${label}, ${words}`;
 }
 
+/** Invisible characters go too, except joiners. A worksheet is read without some, so an arrow would miss its box. */
 function oneLine(text: string): string {
-  return text.replace(/[\s\p{Cc}]+/gu, " ").trim();
+  return text
+    .replace(/(?![\u200C\u200D])\p{Cf}/gu, "")
+    .replace(/[\s\p{Cc}]+/gu, " ")
+    .trim();
 }

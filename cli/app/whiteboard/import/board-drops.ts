@@ -7,7 +7,7 @@ export const DROPPED_ON_BOARD = new WeakSet<DataTransfer>();
 
 /** The text of a file, in any encoding that editors use. Undefined if the file is too large. */
 export async function textOfFile(file: File): Promise<string | undefined> {
-  if (file.size > MAX_BYTES.worksheetFile) return undefined;
+  if (file.size > MAX_BYTES.drawing) return undefined;
   return decodeWorksheet(new Uint8Array(await file.arrayBuffer()));
 }
 
