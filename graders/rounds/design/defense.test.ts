@@ -59,7 +59,7 @@ test("a design with random IDs is asked about its own technique, and not about a
     questionsOn("url-shortener", edit).map(({ ask }) => ask);
   expect(asksOf()[0]).toContain("counting up");
   const asks = asksOf((answer) => answer.replace("id=counter", "id=short-random"));
-  expect(asks[0]).toMatch(/Your answer is at .*Why does that work, and what does it cost\?$/);
+  expect(asks[0]).toMatch(/^Defend your choice at .*What does it cost\?$/);
   expect(asks.join()).not.toMatch(/counting up|counter|new keys/);
 });
 

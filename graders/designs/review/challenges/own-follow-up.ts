@@ -22,7 +22,7 @@ export function ownFollowUp(
     };
   const { name, hop, meaning, tradeOff } = technique;
   return {
-    ask: `${title}. Your answer is at ${hop.from.name} → ${hop.to.name}: ${name}. Why does that work, and what does it cost?`,
+    ask: `Defend your choice at ${hop.to.name}: ${name}. What does it cost?`,
     answer: `${meaning} ${tradeOff}`,
   };
 }
