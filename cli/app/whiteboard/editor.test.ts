@@ -152,6 +152,27 @@ test("a job is built from a new worker, a timer and steps", () => {
   expect(saved()).not.toContain("loop every");
 });
 
+test("a send asks who takes the message, and that worker's steps come next", () => {
+  const saved = openEditor();
+  click("read urls in DB", "+ Add a step", "send Kafka", "New Worker", "insert clicks in DB");
+  expect(saved()).toMatch(
+    /API->>Kafka: send\s+Kafka-\)Worker: deliver\s+Worker->>DB: write clicks/,
+  );
+  click(box("Kafka"), /^Add a consumer/, "New Worker");
+  expect(saved()).toContain("Kafka-)Worker 2: deliver");
+});
+
+test("a box that is added in Review has not run yet, and Cancel removes it", () => {
+  const saved = renderReview("uber", SILENT);
+  click(/^Add a box/);
+  fireEvent.change(document.activeElement!, { target: { value: "Spare worker" } });
+  press("Enter");
+  expect(textOf(".unrun-changes")).toContain("Spare worker");
+  expect(textOf(".challenge-card")).not.toContain("did not fix");
+  click("Cancel");
+  expect(saved()).toBe(SILENT);
+});
+
 test("a store gets a table under any name, a key, a partition key and a relay", () => {
   const saved = openEditor();
   click("insert urls in DB", box("DB"), /^Add a table/);

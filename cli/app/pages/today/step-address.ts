@@ -2,7 +2,11 @@ import type { NextStep } from "../../../../graders/study/index.ts";
 import { ADDRESS } from "../../../workspace/api/addresses.ts";
 
 /** The page on which a step is done; undefined if only the terminal can do it. */
-export function stepAddress({ kind, slug }: Pick<NextStep, "kind" | "slug">): string | undefined {
+export function stepAddress({
+  kind,
+  slug,
+  step = 1,
+}: Pick<NextStep, "kind" | "slug" | "step">): string | undefined {
   switch (kind) {
     case "choose-plan":
       return ADDRESS.today;
@@ -16,7 +20,8 @@ export function stepAddress({ kind, slug }: Pick<NextStep, "kind" | "slug">): st
     case "worksheet":
       return ADDRESS.design(slug);
     case "walk-through":
-      return ADDRESS.ourDesign(slug);
+      // The first level needs the pages before it, which introduce the design.
+      return step > 1 ? ADDRESS.answerPart(slug, String(step)) : ADDRESS.ourDesign(slug);
     case "drills":
       return ADDRESS.todaysDrills;
     case "round":

@@ -51,8 +51,11 @@ export function EditableCanvas(
   }));
   const onBoxClick = (box: string): void => {
     if (tool === "select") props.onBoxClick?.(box);
-    if (tool === "arrow" && ui.box !== undefined)
+    if (tool === "arrow" && ui.box !== undefined) {
+      // The new arrow opens in the editor, where the work goes on.
+      if (hasEditor) setTool("select");
       return drawing.drawArrow({ from: ui.box, to: box });
+    }
     select(box);
     if (tool === "select" && hasEditor) open({ type: "details" });
   };

@@ -53,7 +53,8 @@ export function useDrawKeys(
     const isTaken =
       target.matches("input, textarea, select") || document.querySelector("dialog[open]");
     if (isTaken || event.ctrlKey || event.metaKey || event.altKey) return;
-    if (isCompact && event.key !== "/" && target.closest(".canvas") === null) return;
+    const worksAnywhere = event.key === "/" || event.key === "Escape";
+    if (isCompact && !worksAnywhere && target.closest(".canvas") === null) return;
     const effect = effectOf(event, target);
     if (effect !== undefined) event.preventDefault();
     effect?.();

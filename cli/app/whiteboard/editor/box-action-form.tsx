@@ -22,6 +22,7 @@ import { useWhiteboard } from "../state/whiteboard.ts";
 import { labelOf } from "../steps/requests.ts";
 import { BoxChoices } from "./box-choices.tsx";
 import { Chip, Entry } from "./choices.tsx";
+import { ConsumerPicker } from "./consumer-picker.tsx";
 import { Picker } from "./picker.tsx";
 import { PolicyPicker } from "./policy-picker.tsx";
 import { TableForm } from "./table-form.tsx";
@@ -38,7 +39,7 @@ interface Props {
 export function BoxActionForm({ box, focus: { action, table }, onOpen }: Props): ReactNode {
   const whiteboard = useWhiteboard();
   const { board, sheet } = whiteboard;
-  const { edit, show, placeOf } = useEditor();
+  const { diagram: listed, edit, show, placeOf } = useEditor();
   const { name } = box;
   const { dialect } = placeOf(0);
   const onClose = (): void => onOpen();
@@ -54,6 +55,8 @@ export function BoxActionForm({ box, focus: { action, table }, onOpen }: Props):
       added.length === 1 && box.capacity.role === "store" && box.kind !== "cache";
     return needsColumns ? onOpen("table", added[0]) : onClose();
   };
+  if (action === "consumer")
+    return <ConsumerPicker queue={name} diagram={listed} onClose={onClose} />;
   if (action === "policy") return <PolicyPicker onClose={onClose} />;
   if (action === "table" && table !== undefined)
     return <TableForm row={{ box: name, name: table }} onOpen={onOpen} />;

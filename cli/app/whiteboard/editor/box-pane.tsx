@@ -96,6 +96,14 @@ export function BoxPane({ box, focus }: { box: Box; focus: BoxFocus }): ReactEle
           />
         </>
       )}
+      {role === "broker" && (
+        <Option
+          icon="worker"
+          text="Add a consumer"
+          meaning="A worker takes its messages."
+          onClick={() => open("consumer")}
+        />
+      )}
       {role !== "store" && countsOf(box).length > 0 && (
         <Option
           icon="service"

@@ -35,7 +35,7 @@ interface Pick {
 }
 
 /** The blank that opens with a new step, by its verb. */
-const FIRST_BLANKS: Readonly<Record<string, string>> = { update: "set" };
+const FIRST_BLANKS: Readonly<Record<string, string>> = { update: "set", send: "consumer" };
 
 /** A new step. One pick chooses its verb and its target, from the user's own tables and boxes. */
 export function NewStepPane({ focus }: { readonly focus: NewStepFocus }): ReactElement {
@@ -55,7 +55,11 @@ export function NewStepPane({ focus }: { readonly focus: NewStepFocus }): ReactE
     const now = { ...place, text, diagram: diagramNow(text, place.diagram) };
     const applied = addPickedStep(now, { from, to: target.box.name, verb, data: target.data });
     const [index, said] = [store(applied), lineNotesText(applied.notes)];
-    const opens = isJobStart && verb !== "deliver" ? "every" : FIRST_BLANKS[verb];
+    const hasConsumer = board.diagrams.some(({ steps }) =>
+      steps.some((it) => it.from === target.box.name),
+    );
+    const blank = verb === "send" && hasConsumer ? undefined : FIRST_BLANKS[verb];
+    const opens = isJobStart && verb !== "deliver" ? "every" : blank;
     if (index === undefined) setNotice(said);
     else show({ kind: "step", index, opens, notice: said }, place.diagram.id);
   };

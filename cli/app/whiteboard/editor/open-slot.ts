@@ -3,7 +3,7 @@ import type { StepFocus } from "../state/editor-focus.ts";
 
 /** The slot of a step's sentence whose picker is open. `part` is the part of a transaction. */
 export type OpenSlot = { readonly part: number } & (
-  | { readonly kind: "caller" | "verb" | "target" | "note" | "status" }
+  | { readonly kind: "caller" | "verb" | "target" | "note" | "status" | "consumer" }
   /** Without an index, the value is new. */
   | { readonly kind: "set" | "where"; readonly index?: number }
   | { readonly kind: "clause"; readonly clause: Clause }
@@ -14,7 +14,7 @@ export type OpenSlot = { readonly part: number } & (
 export function slotFor({ parts }: Sentence, { part = 0, opens }: StepFocus): OpenSlot | undefined {
   const own = parts[part]?.part;
   if (own === undefined || opens === undefined) return undefined;
-  if (opens === "set" || opens === "where") return { kind: opens, part };
+  if (opens === "set" || opens === "where" || opens === "consumer") return { kind: opens, part };
   const clause = clausesFor(own).find(({ attribute }) => attribute === opens);
   return clause && { kind: "clause", part, clause };
 }

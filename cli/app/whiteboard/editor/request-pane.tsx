@@ -68,7 +68,10 @@ export function RequestPane({ before, focus, marks }: Props): ReactElement {
         </button>
       </header>
       {isNewJob ? (
-        <p className="editor-help">A job runs on a timer, and no user waits for it.</p>
+        <p className="editor-help">
+          A job runs on a timer, and no user waits for it. For a worker that takes messages from a
+          queue, click that queue instead.
+        </p>
       ) : (
         <>
           {diagram.isJob && <JobLine job={diagram} />}

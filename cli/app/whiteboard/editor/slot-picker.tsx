@@ -23,6 +23,7 @@ import { unescaped } from "../text/edit-message.ts";
 import { BoxChoices } from "./box-choices.tsx";
 import { Chip, Entry, Option } from "./choices.tsx";
 import { ClauseList, ClausePicker } from "./clause-picker.tsx";
+import { ConsumerPicker } from "./consumer-picker.tsx";
 import type { OpenSlot } from "./open-slot.ts";
 import { Picker } from "./picker.tsx";
 import { ValuePicker } from "./value-picker.tsx";
@@ -68,6 +69,8 @@ export function SlotPicker({ place, sentence, slot, onOpen, onApply }: Props): R
           index={slot.index}
         />
       );
+    case "consumer":
+      return <ConsumerPicker queue={step.to} diagram={diagram} onClose={onClose} />;
     case "note":
       return (
         <Picker title="A note, which kata does not check" onClose={onClose}>

@@ -111,6 +111,11 @@ function PartLines(props: Props & { part: SentencePart; at: number }): ReactElem
         ))}
       </p>
       <div className="editor-clauses" role="group" aria-label="Add a clause">
+        {(verb === "send" || verb === "relay") && (
+          <button type="button" onClick={() => onOpen({ kind: "consumer", part: at })}>
+            <Icon name="worker" /> Who takes it
+          </button>
+        )}
         {(sentence.parts.length > 1 ? [] : common).map((clause) => (
           <button key={clause.name} type="button" onClick={() => onOpen(clauseSlot(clause))}>
             <Icon name="plus" /> {clause.name}

@@ -8,10 +8,11 @@ export function UnrunChanges(): ReactNode {
   const { subject, sheet, editedSheet } = useWhiteboard();
   const before = sheet.text;
   // The comparison reads both sheets again, which must not hold up a pick.
-  const deferred = useDeferredValue(editedSheet.text);
-  const after = editedSheet.text === before ? before : deferred;
+  const edited = editedSheet.text === before ? undefined : editedSheet.text;
+  const deferred = useDeferredValue(edited);
+  const after = edited && deferred;
   const groups = useMemo(
-    () => (subject && before !== after ? changeLines(subject, before, after) : []),
+    () => (subject && after ? changeLines(subject, before, after) : []),
     [subject, before, after],
   );
   return (

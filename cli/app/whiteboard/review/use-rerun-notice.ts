@@ -5,7 +5,7 @@ import { useWhiteboard } from "../state/whiteboard.ts";
 
 /** What the last change to the design did for a challenge that is still open, whose card may otherwise look the same. */
 export function useRerunNotice(items: readonly OpenItem[]): string {
-  const { board, sheet } = useWhiteboard();
+  const { board, sheet, editedSheet } = useWhiteboard();
   const design = JSON.stringify([
     board.table.map(({ row }) => row),
     board.diagrams.map(({ steps }) =>
@@ -35,5 +35,5 @@ export function useRerunNotice(items: readonly OpenItem[]): string {
       notice = `that worked, ${problems.length} more to go`;
     setLast({ design, problems, notice });
   }
-  return items.length === 0 ? "" : last.notice;
+  return items.length === 0 || editedSheet.text !== sheet.text ? "" : last.notice;
 }

@@ -19,7 +19,8 @@ export interface BoxFocus {
   readonly table?: string | undefined;
 }
 
-export type BoxAction = "name" | "table" | "size" | "kind" | "relay" | "policy" | "move";
+export type BoxAction =
+  "name" | "table" | "size" | "kind" | "relay" | "policy" | "move" | "consumer";
 
 export interface ArrowFocus {
   readonly kind: "arrow";

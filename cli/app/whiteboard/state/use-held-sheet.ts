@@ -1,12 +1,15 @@
 import { useState } from "react";
 import type { Sheet } from "./use-sheet.ts";
 
-/** The sheet as it was when the editor opened. A change takes several picks, and only the whole change is graded. */
+/**
+ * The sheet as it was before the editor opened. A change takes several picks, and only the whole change is graded. An
+ * edit that opens the editor, such as a new box, is part of that change.
+ */
 export function useHeldSheet(sheet: Sheet, isHeld: boolean): Sheet {
-  const [held, setHeld] = useState<Pick<Sheet, "text" | "boxIds" | "openCount">>();
   const { text, boxIds, openCount } = sheet;
-  const isCurrent = held?.openCount === openCount;
-  if (isHeld && !isCurrent) setHeld({ text, boxIds, openCount });
-  if (!isHeld && held !== undefined) setHeld(undefined);
-  return isHeld && held && isCurrent ? { ...sheet, ...held } : sheet;
+  const [held, setHeld] = useState({ text, boxIds, openCount });
+  const isCurrent = isHeld && held.openCount === openCount;
+  if (!isCurrent && (held.text !== text || held.openCount !== openCount))
+    setHeld({ text, boxIds, openCount });
+  return isCurrent ? { ...sheet, ...held } : sheet;
 }

@@ -1,0 +1,40 @@
+import type { ReactElement } from "react";
+import { addPickedStep, type Diagram, diagramNow } from "../../../../graders/designs/index.ts";
+import { useWhiteboard } from "../state/whiteboard.ts";
+import { BoxChoices } from "./box-choices.tsx";
+import { Picker } from "./picker.tsx";
+import { useEditor } from "./use-editor.ts";
+
+interface Props {
+  readonly queue: string;
+  /** The request that sends to the queue. */
+  readonly diagram: Diagram;
+  readonly onClose: () => void;
+}
+
+/** Picks the box that takes a queue's messages. Its delivery follows the send, and its own steps come next. */
+export function ConsumerPicker({ queue, diagram, onClose }: Props): ReactElement {
+  const { board } = useWhiteboard();
+  const { placeOf, store, show } = useEditor();
+  const sent = diagram.steps.findLastIndex(({ to, isReply }) => to === queue && !isReply);
+  const deliverTo = (to: string, text: string): void => {
+    const place = { ...placeOf(sent + 1), text, diagram: diagramNow(text, diagram) };
+    const index = store(addPickedStep(place, { from: queue, to, verb: "deliver", data: "" }));
+    if (index !== undefined) show({ kind: "new", count: index + 1 }, diagram.id);
+  };
+  return (
+    <Picker title={`Who takes the messages from ${queue}?`} onClose={onClose}>
+      {sent < 0 ? (
+        <p>No step sends to {queue} yet. Add that step first.</p>
+      ) : (
+        <BoxChoices
+          label="Consumers"
+          boxes={board.boxes.filter(({ capacity }) => capacity.role === "logic")}
+          newKinds={["worker"]}
+          near={queue}
+          onPick={deliverTo}
+        />
+      )}
+    </Picker>
+  );
+}
