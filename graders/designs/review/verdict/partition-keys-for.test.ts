@@ -1,5 +1,6 @@
 import { expect, test } from "vitest";
 import { PACKAGE_ROOT } from "../../../files/package-root.ts";
+import { sheetSubject } from "../../../worksheets/index.ts";
 import { renderMarkdown } from "../../../worksheets/render-markdown.ts";
 import { loadSystem } from "../../authoring/open/load-system.ts";
 import { setBoxCell } from "../../sheet/edit/edit-boxes.ts";
@@ -7,7 +8,6 @@ import { readSheet } from "../../sheet/edit/read-board.ts";
 import { createVariant } from "../../task/variant.ts";
 import { calculateSheet } from "./calculate-sheet.ts";
 import { partitionKeysFor } from "./partition-keys-for.ts";
-import { subjectFor } from "./subject-for.ts";
 
 test("an offered column is understood as the key that it holds", () => {
   const system = loadSystem(PACKAGE_ROOT, "url-shortener");
@@ -20,7 +20,7 @@ test("an offered column is understood as the key that it holds", () => {
     katas: [],
   });
   const { worksheet } = readSheet(setBoxCell(ours, "Clicks DB", "shard key", "hash"));
-  const subject = subjectFor(system, worksheet)!;
+  const subject = sheetSubject(system, worksheet)!;
   expect(partitionKeysFor(subject, worksheet, "Clicks DB")).toContain("hash");
   const { partitions } = calculateSheet(subject, worksheet).blueprint.design;
   const [, { byData }] = [...partitions].find(([{ name }]) => name === "Clicks DB")!;
