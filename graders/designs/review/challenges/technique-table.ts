@@ -33,7 +33,7 @@ const TABLE = `
   UUID | ids | Each server picks a random ID that is too long to ever repeat. | Servers need no coordination, but the IDs are long, and random ones do not sort by time.
   Snowflake ID | ids | An ID joins the time, the machine's number and a counter, so no two are equal. | IDs sort by time, but each machine needs its own number and a steady clock.
   ticket server, counter ranges | ids | One shared counter hands out every ID, so no two are equal. | IDs are short, but easy to guess, and the counter must stay available.
-  random ID with a retry | ids | A server draws a short random ID and inserts it. If the ID is taken, the insert fails, and the server draws another. | IDs are hard to guess and need no counter, but retries grow more frequent as the IDs fill up.
+  short random ID | ids | A server draws a short random ID and inserts it. If the ID is taken, the insert fails, so the server can draw another. | IDs are hard to guess and need no counter, but collisions grow more frequent as the IDs fill up.
   object storage | files-in-database | Files go into a store that is built for them, at a fraction of a database's price. | A file and its row cannot change in one transaction.
   message queue, event queue, job queue, replicated log, durable log, event log | needless-wait | The request leaves a message, and a worker does the slow part later. | The result lags, and a message can arrive twice.
   local cache | hotKey | Each server keeps a copy in its own memory, and rarely asks the store. | Servers can disagree until their copies are refreshed.

@@ -59,7 +59,7 @@ function shownBy(
     "change data capture": from === hop.outboxOf && !hasOutbox && !isTimed,
     "recovery job": isJob && isRead && stated["state"] === "pending",
     "persistent connection": verb === "hold" && from.kind === "client",
-    "random ID with a retry": stated["id"] === "short-random" && stated["mode"] === "insert",
+    "short random ID": stated["id"] === "short-random" && stated["mode"] === "insert",
     "object storage": to.kind === "object",
     "message queue": verb === "send" && to.kind === "queue",
     "local cache": isCached && isLocal(hop),
