@@ -9,16 +9,25 @@ import { serversFor } from "./step-targets.ts";
  * Adds a typed step. Unless the line names its server, that is `caller`, which the editor shows. Without either, kata
  * takes only a sole candidate, and otherwise asks.
  */
-export function addTypedStep(typed: string, place: LinePlace, caller: string | undefined): AppliedLine {
+export function addTypedStep(
+  typed: string,
+  place: LinePlace,
+  caller: string | undefined,
+): AppliedLine {
   const applied = applyLine(typed, place);
   const { result, notes } = applied;
   const withCaller = (name: string): string => `${name} -> : ${typed}`;
   if (result === undefined)
-    return notes[0]?.rule === "no-caller" && caller ? applyLine(withCaller(caller), place) : applied;
-  const [from, to] = [result.at.from, result.at.to].map((it) => findBox(readBoard(result.text), it));
+    return notes[0]?.rule === "no-caller" && caller
+      ? applyLine(withCaller(caller), place)
+      : applied;
+  const [from, to] = [result.at.from, result.at.to].map((it) =>
+    findBox(readBoard(result.text), it),
+  );
   const isOpen = from && to && from !== to && isLogic(from) && !includesName(typed, from.name);
   if (!isOpen || from.name === caller || result.at.isReply) return applied;
-  const lineFrom = (name: string): string => `${name} -> ${to.name}: ${typed.replace(/^-> *[^:]*: */, "")}`;
+  const lineFrom = (name: string): string =>
+    `${name} -> ${to.name}: ${typed.replace(/^-> *[^:]*: */, "")}`;
   if (caller !== undefined) return applyLine(lineFrom(caller), place);
   const servers = serversFor(place, to);
   if (servers.length < 2) return applied;
