@@ -15,13 +15,17 @@ import { attributesIn } from "./shape.ts";
 const NOTABLE_RATIO = 1.1;
 const MAX_LISTED = 2;
 
-/** The checks of a stage about load. A stage about the bill has no check. */
+/** The checks of a stage about load or the bill. */
 const LOAD_CHECKS = new Set(["peak", "hotKey", "latency", "shardKeys", "coldCache", "cost"]);
-/** What a technique prevents that takes load off a box, and the other techniques that do so. */
+/** The techniques that take load off a box: by the topics that they prevent, and by name. */
 const LOAD_TOPICS = ["hotKey", "load", "list-never-written", "files-in-database", "needless-wait"];
 const LOAD_TECHNIQUES = ["in-memory store", "sharding"];
 /** Challenges list these, but a design can gain them in passing. */
 const INCIDENTAL = ["replication", "sharding", "timeout", "object storage"];
+/** Every step to a store shows that store's techniques, so they count only where the store has gained them. */
+const STORE_TECHNIQUES = ["replication", "sharding", "object storage"];
+/** kata sizes a new store by itself, so these are no choice of its author. */
+const SIZING_TECHNIQUES = ["replication", "sharding"];
 
 /** What a level keeps of its start and its working fixes, to compare a learner's fix with them. */
 export function knownFixes(stage: StageScene, working: readonly FixScene[]): KnownFixes {
@@ -32,7 +36,11 @@ export function knownFixes(stage: StageScene, working: readonly FixScene[]): Kno
     parts: partsOf(fix.judged),
     attributes: attributesIn(fix.judged).filter((it) => !attributes.includes(it)),
   }));
-  const search = { startTechniques: usesOf(judged), remedies: remediesFor(stage) };
+  const search = {
+    startTechniques: techniquesIn(judged.calculation).map((it) => useOf(judged, it)),
+    startBoxes: judged.calculation.blueprint.design.boxes.map(({ name }) => name),
+    remedies: remediesFor(stage),
+  };
   return {
     ...search,
     // A fix that changes only a table or a size cannot be told by its steps.
@@ -111,17 +119,21 @@ function remediesFor({ findings, judged }: StageScene): string[] {
 
 function addedTechnique(
   design: JudgedSheet,
-  { startTechniques, remedies }: Pick<KnownFixes, "startTechniques" | "remedies">,
+  { startTechniques, startBoxes, remedies }: Omit<KnownFixes, "listed" | "ours">,
 ): TechniqueText | undefined {
   const [first] = techniquesIn(design.calculation)
-    .filter(({ name, hop }) => !startTechniques.includes(`${name} ${operationOf(design, hop)}`))
+    .filter((it) => !startTechniques.includes(useOf(design, it)))
+    .filter(
+      ({ name, hop }) => !SIZING_TECHNIQUES.includes(name) || startBoxes.includes(hop.to.name),
+    )
     .filter(({ name }) => remedies.includes(name))
     .toSorted((a, b) => remedies.indexOf(a.name) - remedies.indexOf(b.name));
   return first && { name: first.name, meaning: first.meaning, tradeOff: first.tradeOff };
 }
 
-function usesOf(design: JudgedSheet): string[] {
-  return techniquesIn(design.calculation).map((it) => `${it.name} ${operationOf(design, it.hop)}`);
+/** A technique with its place, which is a store or a step. */
+function useOf(design: JudgedSheet, { name, hop }: { name: string; hop: Hop }): string {
+  return `${name} ${STORE_TECHNIQUES.includes(name) ? hop.to.name : operationOf(design, hop)}`;
 }
 
 /** A design's steps and partition keys, without the names that its author has chosen. */

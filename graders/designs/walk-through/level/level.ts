@@ -90,8 +90,9 @@ export interface FixSummary {
 
 /** The designs with which a learner's fix is compared. */
 export interface KnownFixes {
-  /** The techniques of the start, each with its step. */
+  /** The techniques of the start, each with its step or store. */
   readonly startTechniques: readonly string[];
+  readonly startBoxes: readonly string[];
   /** The names of the techniques that can solve the stage's problem, the most direct first. */
   readonly remedies: readonly string[];
   readonly listed: readonly FixSummary[];
