@@ -21,12 +21,6 @@ const SYSTEMS = readdirSync(`${PACKAGE_ROOT}/templates/worksheets/systems`, { wi
   .filter((it) => it.isDirectory())
   .map(({ name }) => name);
 
-/** The fixes whose steps can be built, but then get another verdict. */
-const EXCEPTIONS: Readonly<Record<string, string>> = {
-  "recommendations: Score only the {{shortlist}} most watched videos":
-    "Only the answer to a retired question says that everybody gets the same shortlist.",
-};
-
 let levelCount = 0;
 
 test.for(SYSTEMS)("every listed fix of %s can be built, and gets its verdict", (slug) => {
@@ -49,8 +43,7 @@ test.for(SYSTEMS)("every listed fix of %s can be built, and gets its verdict", (
       );
       expect.soft(left, name).toEqual([]);
       const { isSolved } = judgeLevel(reader.subject, level, built);
-      const hasSameVerdict = isSolved === (fix.outcome !== "fails");
-      expect.soft(hasSameVerdict, name).toBe(!Object.hasOwn(EXCEPTIONS, name));
+      expect.soft(isSolved, name).toBe(fix.outcome !== "fails");
     }
   }
 });

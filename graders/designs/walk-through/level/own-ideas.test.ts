@@ -154,6 +154,14 @@ describe("a wrong idea fails with its own reason", () => {
     expect(stated.verdict.isSolved).toBe(true);
   });
 
+  test("one shortlist for everybody, unless it is merged with the viewer's own", () => {
+    const board = new LevelBoard(levelsOf("recommendations")[0]!).box("Top", "cache");
+    board.select("feed", /read history/).step("Feed API", "Top", "read", "candidates");
+    expect(board.clause("sharedBy", "all").reasons).toContain("never on the list");
+    board.box("Vectors", "search").select("feed", /read history/);
+    expect(board.step("Feed API", "Vectors", "read", "candidates").verdict.isSolved).toBe(true);
+  });
+
   test("a longer timeout, whatever its length", () => {
     const { reasons } = stage(1)
       .select("post", /Gateway: post/)
@@ -193,6 +201,13 @@ describe("a solved level", () => {
       technique: { name: "recovery job" },
       ourTechnique: { name: "change data capture" },
     });
+  });
+
+  test("names sharding only where a store has gained it, and not where kata has sized a new one", () => {
+    const techniques = [TWITTER[2]!, SHORTENER[2]!].map(
+      ({ level, judge }) => judge(level.solvedSheet).debrief?.technique?.name,
+    );
+    expect(techniques).toEqual(["sharding", "message queue"]);
   });
 
   test.for([

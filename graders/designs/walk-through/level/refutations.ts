@@ -1,6 +1,6 @@
 import { statementOf } from "../../review/wording/word.ts";
 import { harmIn, stateAfter } from "../../stage-script/take-turn.ts";
-import { ancestorsOf, stepOf } from "../../design/design.ts";
+import { ancestorsOf, type Hop, stepOf } from "../../design/design.ts";
 import type { JudgedSheet } from "../judge-sheet.ts";
 import type { FixScene } from "../play-script.ts";
 import type { Refutation } from "./level.ts";
@@ -47,7 +47,8 @@ function reasonOf({ section, script, findings }: FixScene): string | undefined {
 /** A design's attributes. Separate queues are one trait, whether a step or the policy states them, or they are drawn. */
 function traitsOf(design: JudgedSheet): string[] {
   const { routes, design: drawn } = design.calculation.blueprint;
-  const stated = attributesIn(design).map((it) =>
+  const decisive = routes.flatMap(({ hops }) => hops.filter((it) => !hasOtherSource(it, hops)));
+  const stated = attributesIn(design, decisive).map((it) =>
     it.endsWith(SEPARATE_QUEUES) ? SEPARATE_QUEUES : it,
   );
   const hasTwoQueues = routes.some(({ hops }) => {
@@ -63,6 +64,13 @@ function traitsOf(design: JudgedSheet): string[] {
   });
   const isSeparate = hasTwoQueues || drawn.policy?.values["queues"] === "separate";
   return isSeparate ? [...stated, SEPARATE_QUEUES] : stated;
+}
+
+/** Whether a server always reads the same data from another store too, which may make up for this read. */
+function hasOtherSource(read: Hop, hops: readonly Hop[]): boolean {
+  const isSource = ({ verb, name, from, branch }: Hop): boolean =>
+    verb === "read" && name === read.name && from === read.from && branch !== "miss";
+  return isSource(read) && hops.some((it) => isSource(it) && it.to !== read.to);
 }
 
 function withoutAmount(trait: string): string {

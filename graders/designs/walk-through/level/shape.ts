@@ -1,4 +1,4 @@
-import { stepOf } from "../../design/design.ts";
+import { type Hop, stepOf } from "../../design/design.ts";
 import { fenceBody } from "../../sheet/edit/edit-lines.ts";
 import { plainLines } from "../apply-diff.ts";
 import type { JudgedSheet } from "../judge-sheet.ts";
@@ -70,8 +70,11 @@ export function hasDuty(design: JudgedSheet, { kind, name }: Duty): boolean {
 }
 
 /** The attributes of the steps on the task's own data, such as `write seats guard=lock`. */
-export function attributesIn({ calculation: { blueprint } }: JudgedSheet): string[] {
-  return blueprint.hops
+export function attributesIn(
+  { calculation: { blueprint } }: JudgedSheet,
+  hops: readonly Hop[] = blueprint.hops,
+): string[] {
+  return hops
     .filter(({ verb, name }) => !["read", "write"].includes(verb) || blueprint.data(name).isListed)
     .flatMap((hop) =>
       Object.entries(hop.stated ?? hop.attributes).map((it) => `${stepOf(hop)} ${it.join("=")}`),
