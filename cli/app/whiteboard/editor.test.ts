@@ -76,6 +76,20 @@ test("a pick replaces a half-typed line", () => {
   expect(saved()).toContain("write urls [mode=insert, ttl=1h]");
 });
 
+test("a clause with nothing to choose takes one click", () => {
+  openEditor();
+  click("read urls in DB", / Lock the rows$/);
+  expect(line()).toBe("read urls with a lock");
+});
+
+test("a box that is typed after the line moves the step there", () => {
+  const saved = openEditor();
+  click(/New table or box/, "New Cache", "Close", "insert urls in DB");
+  fill("Step", "insert urls in Cache");
+  press("Enter");
+  expect(saved()).toContain("API->>Cache: write urls [mode=insert]\n");
+});
+
 test("a comparison that kata cannot check is refused, and says what to do", () => {
   const saved = openEditor();
   click("read urls in DB", "Add a condition");

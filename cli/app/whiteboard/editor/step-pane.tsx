@@ -3,7 +3,9 @@ import {
   type AppliedLine,
   findBox,
   lineNotesText,
+  optionsOf,
   sentenceOf,
+  setClause,
   type Step,
 } from "../../../../graders/designs/index.ts";
 import type { StepFocus } from "../state/editor-focus.ts";
@@ -35,6 +37,17 @@ export function StepPane({ step, focus }: { step: Step; focus: StepFocus }): Rea
     if (index === undefined) return;
     setSlot(next);
     if (index !== focus.index) show({ kind: "step", index, notice: said });
+  };
+  // A clause with nothing to choose, such as "Only on a miss", is added by its first click.
+  const open = (next: OpenSlot | undefined): void => {
+    const own = sentence.parts[next?.part ?? -1];
+    if (next?.kind !== "clause" || own === undefined) return setSlot(next);
+    const { clause, part } = next;
+    const [only, other] = optionsOf(clause, own.part, place);
+    const isStated = own.clauses.some((it) => it.clause.attribute === clause.attribute);
+    const pairs = isStated || other || only?.slot ? undefined : only?.pairsWith("");
+    if (pairs === undefined) setSlot(next);
+    else apply(setClause({ ...place, part }, clause, pairs));
   };
   // Typing anywhere in the sentence filters the clauses.
   const onKeyDown = (event: KeyboardEvent): void => {
@@ -70,11 +83,11 @@ export function StepPane({ step, focus }: { step: Step; focus: StepFocus }): Rea
             place={{ ...place, part: focus.part }}
             notice={notice}
             onApply={apply}
-            onClause={(clause) => setSlot({ kind: "clause", part: focus.part ?? 0, clause })}
+            onClause={(clause) => open({ kind: "clause", part: focus.part ?? 0, clause })}
           />
         }
       >
-        <StepSentence step={step} sentence={sentence} open={slot} onOpen={setSlot}>
+        <StepSentence step={step} sentence={sentence} open={slot} onOpen={open}>
           <TransactionButton place={place} onApply={apply} />
         </StepSentence>
         {slot && (
@@ -82,7 +95,7 @@ export function StepPane({ step, focus }: { step: Step; focus: StepFocus }): Rea
             key={JSON.stringify(slot)}
             place={{ ...place, part: slot.part }}
             {...{ sentence, slot }}
-            onOpen={setSlot}
+            onOpen={open}
             onApply={apply}
           />
         )}

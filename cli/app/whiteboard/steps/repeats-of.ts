@@ -15,8 +15,13 @@ export function repeatsOf(
   const route = blueprint?.route(id);
   const graded = board.diagrams
     .find((it) => it.id === id)
-    ?.steps.find((it) => isSameLink(it, step) && it.text === step.text);
+    ?.steps.find((it) => isSameLink(it, step) && operationOf(it) === operationOf(step));
   const hop = route?.hops.find(({ line }) => line === graded?.line);
-  const count = route && hop && blueprint?.countOf(route, hop);
-  return count !== undefined && count >= 2 ? Math.round(count) : undefined;
+  // A step on a miss runs for only some of them.
+  const count = route && hop && hop.branch !== "miss" && blueprint?.countOf(route, hop);
+  return count && count >= 2 ? Math.round(count) : undefined;
+}
+
+function operationOf({ reading }: Step): string {
+  return reading.parts.map(({ verb, data }) => `${verb} ${data}`).join();
 }

@@ -54,7 +54,8 @@ export function readLine(written: string, place: LinePlace): TypedLine | OpenEnd
   const isUnclear = place.dialect.isTyped && oldLine.parts[0]?.verb === "";
   const isAppended =
     old !== "" && !isUnclear && [" ", ","].some((it) => typed.startsWith(old + it));
-  if (!isAppended || (isAllRead(whole) && printLine(whole) !== old)) return whole;
+  const isMoved = "to" in whole && typeof place.at !== "number" && whole.to.name !== place.at.to;
+  if (!isAppended || (isAllRead(whole) && (isMoved || printLine(whole) !== old))) return whole;
   // The editor starts with the step's line. What is typed after that line replaces the clauses that it contradicts.
   const added = readClauses(typed.slice(old.length).replace(/^[ ,]+/, ""), place);
   if (added === undefined || "note" in whole) return added ?? whole;

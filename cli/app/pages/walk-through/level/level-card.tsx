@@ -83,9 +83,7 @@ export function LevelCard(props: LevelProps & { readonly steps: StepEditing }): 
             {sheet.text === level.sheet && editedSheet.text === level.sheet && (
               <p>Click a box, an arrow or a step, and change it. Then run your design.</p>
             )}
-            {item && isAsked && !steps.isEditing && (
-              <ItemPrompt key={item.key} item={item} steps={steps} />
-            )}
+            {item && isAsked && <ItemPrompt key={item.key} item={item} steps={steps} />}
             {!steps.isEditing && item?.kind === "choose" && item.answerBy === "newStep" && (
               <details>
                 <summary>One of my steps already does this</summary>
