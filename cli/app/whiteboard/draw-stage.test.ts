@@ -26,6 +26,7 @@ test("quick add draws boxes with their arrows, and goes on from the caller of a 
   quickAdd("post");
   fill("Data in Postgres", "short links, users");
   quickAdd("Kafka");
+  press("1");
   quickAdd("Post");
   expect(arrowsIn(saved())).toEqual(["Client>API", "API>Postgres", "API>Kafka", "Kafka>Postgres"]);
   const { boxes, sketch } = readBoard(saved());
@@ -156,4 +157,18 @@ test("an API operation without a request has a field", () => {
   click("Trace requests", /^Add a request/);
   fill("API of “See a link's clicks”", "GET /links/{code}/clicks -> 200 {count}");
   expect(saved()).toContain("GET /links/{code}/clicks");
+});
+
+test("a queue after a database is not added until the user says who sends to it", () => {
+  const saved = renderBoard("uber");
+  click("Draw");
+  for (const name of ["API", "Postgres", "Kafka"]) {
+    press("/");
+    fireEvent.change(document.activeElement!, { target: { value: name } });
+    press("Enter");
+  }
+  press("Enter");
+  expect(saved()).not.toContain("| Kafka");
+  press("2");
+  expect(plainArrowsOf(readBoard(saved())).at(-1)).toEqual({ from: "Postgres", to: "Kafka" });
 });

@@ -38,7 +38,11 @@ test(
     await press("Then press {}");
 
     const slash = text.value("press {}");
-    for (const [name = "", data = ""] of text.rows()) await quickAdd(slash, name, data);
+    const sender = page.getByRole("option", { name: text.value("pick {}") });
+    for (const [name = "", data = ""] of text.rows()) {
+      await quickAdd(slash, name, data);
+      if (name === "Kafka") await sender.click();
+    }
     await text.picture(page);
     for (const [row = "", columns = ""] of text.rows()) {
       await page.getByRole("button", { name: `table for ${row}` }).click();

@@ -22,6 +22,7 @@ import { BOX } from "../layout/box-size.ts";
 import { placeNear } from "../layout/keep-places.ts";
 import { KINDS } from "../layout/kinds.ts";
 import { useWhiteboard } from "../state/whiteboard.ts";
+import { possibleSenders, SenderQuestion } from "./sender-question.tsx";
 import { isSlashInName, type Suggestion, suggestionsFor } from "./suggestions.ts";
 import { isDeadEnd, notePlace, type Spot } from "./place-box.ts";
 import type { Drawing } from "./use-drawing.ts";
@@ -43,12 +44,13 @@ interface Props {
  * the arrow, and `/` right after a name accepts the suggestion and starts the next box.
  */
 export function QuickAdd({ drawing, spot, firstKey = "" }: Props): ReactElement {
-  const { sheet, board } = useWhiteboard();
+  const { sheet, board, ui } = useWhiteboard();
   const importDrawing = use(ImportContext);
   const id = useId();
   const [typed, setTyped] = useState(firstKey);
   const [active, setActive] = useState(0);
   const [listsAll, setListsAll] = useState(false);
+  const [askedQueue, setAskedQueue] = useState<string>();
   const { card, preview } = useCardPlace(spot);
   const name = typed.replace(/\s+/g, " ").trim();
   const others = board.boxes.filter((box) => box.name !== spot.from && spot.into === undefined);
@@ -61,9 +63,12 @@ export function QuickAdd({ drawing, spot, firstKey = "" }: Props): ReactElement 
     if ((target as Element).closest(".quick-add") === null) drawing.close();
   });
 
+  const sendersTo = (kind: BoxKind): string[] => possibleSenders(board, kind, spot.from, ui.box);
   const take = (suggestion: Suggestion, isAlone: boolean): void => {
     const from = isAlone ? undefined : spot.from;
-    if (suggestion.type === "new")
+    if (suggestion.type === "new" && !isAlone && sendersTo(suggestion.kind).length > 0)
+      setAskedQueue(suggestion.name);
+    else if (suggestion.type === "new")
       drawing.addBox(suggestion.name, suggestion.kind, { ...spot, from }, true);
     else if (suggestion.type === "more") setListsAll(true);
     else if (suggestion.type === "chain") {
@@ -82,6 +87,7 @@ export function QuickAdd({ drawing, spot, firstKey = "" }: Props): ReactElement 
   const goOnFrom = (suggestion: Suggestion & { readonly kind: BoxKind }): void => {
     take(suggestion, false);
     if (suggestion.type === "new" && CAPACITIES[suggestion.kind].role === "store") return;
+    if (suggestion.type === "new" && sendersTo(suggestion.kind).length > 0) return;
     const name =
       suggestion.type === "new" ? freeName(sheet.text, suggestion.name) : suggestion.name;
     drawing.open({ type: "quick", spot: { from: isDeadEnd(suggestion.kind) ? spot.from : name } });
@@ -115,6 +121,17 @@ export function QuickAdd({ drawing, spot, firstKey = "" }: Props): ReactElement 
     ? "Enter adds these boxes and arrows."
     : "Enter adds it. / adds it and goes on.";
 
+  if (askedQueue !== undefined)
+    return (
+      <div className="quick-add floats" style={{ left: card.x, top: card.y, width: card.width }}>
+        <SenderQuestion
+          queue={askedQueue}
+          senders={sendersTo("queue")}
+          onPick={(from) => drawing.addBox(askedQueue, "queue", { ...spot, from }, true)}
+          onClose={drawing.close}
+        />
+      </div>
+    );
   return (
     <>
       <svg className="quick-preview" aria-hidden="true">
