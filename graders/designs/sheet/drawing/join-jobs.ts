@@ -7,8 +7,13 @@ const MAX_JOINED_HOPS = 400;
 /**
  * Merges each job that is a queue consumer or an outbox relay into the requests that feed it. If several requests feed
  * a job, prefers those that require one of its steps.
+ * @param countsDeadlines whether a request with a deadline for one of its steps keeps the job beside those
  */
-export function joinJobs(paths: readonly Path[], requests: DesignTask["requests"]): Path[] {
+export function joinJobs(
+  paths: readonly Path[],
+  requests: DesignTask["requests"],
+  countsDeadlines = false,
+): Path[] {
   let all = [...paths];
   for (let round = 0; round < MAX_ROUNDS; round += 1) {
     for (const job of all.filter(({ request }) => request === undefined)) {
@@ -16,7 +21,10 @@ export function joinJobs(paths: readonly Path[], requests: DesignTask["requests"
         (path) => path.request !== undefined && feederOf(path, job) !== undefined,
       );
       const asking = feeding.filter(({ request = "" }) => asksFor(requests[request], job));
-      const chosen = asking.length > 0 ? asking : feeding;
+      const waiting = feeding.filter(
+        ({ request = "" }) => countsDeadlines && hasDeadlineIn(requests[request], job),
+      );
+      const chosen = asking.length > 0 ? [...asking, ...waiting] : feeding;
       if (chosen.length === 0) continue;
       all = all.flatMap((path) =>
         path === job ? [] : chosen.includes(path) ? joined(path, job) : path,
@@ -48,6 +56,13 @@ function asksFor(request: DesignTask["requests"][string] | undefined, { hops }: 
     Object.keys(way),
   );
   return hops.some((hop) => steps.includes(stepOf(hop)));
+}
+
+function hasDeadlineIn(
+  request: DesignTask["requests"][string] | undefined,
+  { hops }: Path,
+): boolean {
+  return hops.some((hop) => request?.deadlines[stepOf(hop)] !== undefined);
 }
 
 function joined(path: Path, job: Path): Path {
