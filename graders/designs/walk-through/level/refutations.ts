@@ -1,12 +1,13 @@
 import { statementOf } from "../../review/wording/word.ts";
 import { harmIn, stateAfter } from "../../stage-script/take-turn.ts";
-import { ancestorsOf, type Hop, stepOf } from "../../design/design.ts";
+import { ancestorsOf, type Hop, isDurableWrite, stepOf, stepsBefore } from "../../design/design.ts";
 import type { JudgedSheet } from "../judge-sheet.ts";
 import type { FixScene } from "../play-script.ts";
 import type { Refutation } from "./level.ts";
 import { attributesIn } from "./shape.ts";
 
 const SEPARATE_QUEUES = "queues=separate";
+const SEPARATE_LOCK = "lock=separate";
 
 /**
  * Tells a wrong fix that no rule refutes by the attributes that only this fix has.
@@ -63,7 +64,18 @@ function traitsOf(design: JudgedSheet): string[] {
     return false;
   });
   const isSeparate = hasTwoQueues || drawn.policy?.values["queues"] === "separate";
-  return isSeparate ? [...stated, SEPARATE_QUEUES] : stated;
+  if (isSeparate) stated.push(SEPARATE_QUEUES);
+  if (routes.some(({ hops }) => hops.some((it) => hasSeparateLock(it, hops))))
+    stated.push(SEPARATE_LOCK);
+  return stated;
+}
+
+/** Whether a write relies on a lock in another store. That is a distributed lock, and not a row lock. */
+function hasSeparateLock(write: Hop, hops: readonly Hop[]): boolean {
+  const isLocked = ({ attributes }: Hop): boolean => attributes.guard === "lock";
+  if (!isDurableWrite(write) || !isLocked(write)) return false;
+  const lock = stepsBefore(write, hops).findLast(isLocked);
+  return lock !== undefined && lock.to !== write.to;
 }
 
 /** Whether a server always reads the same data from another store too, which may make up for this read. */
