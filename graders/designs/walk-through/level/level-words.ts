@@ -58,6 +58,8 @@ export const LOOSE_END_WORDS = {
       : `Your job looks for rows of \`${data}\` with \`${entry.column} = ${entry.value}\`, but no step sets that value, so it finds nothing.`,
   unfinishedRows: (data: string): string =>
     `No step marks a row of \`${data}\` as done or deletes it, so every run of your job repeats the work for all rows.`,
+  missingOutboxRow: (request: string, outbox: string): string =>
+    `“${request}” adds no row to \`${outbox}\`, so its changes are never passed on.`,
   unhandledDuplicate: (data: string): string =>
     `The check is a separate step, so two servers can both find the ID free. One insert into \`${data}\` then fails, and it does not say what happens on a duplicate.`,
 } as const;

@@ -1,5 +1,13 @@
 import type { Blueprint, Route } from "../../calculate/blueprint.ts";
-import { type Hop, isCacheRead, isDurableWrite, stepsBefore } from "../../design/design.ts";
+import {
+  ancestorsOf,
+  type Hop,
+  isCacheRead,
+  isDurableWrite,
+  isOneMessage,
+  stepOf,
+  stepsBefore,
+} from "../../design/design.ts";
 import { followsCheck } from "../../design/follows-check.ts";
 import {
   changes,
@@ -35,7 +43,13 @@ export function looseEndsOf({ calculation: { blueprint } }: JudgedSheet): LooseE
   const ends: LooseEnd[] = [];
   for (const route of blueprint.routes)
     for (const hop of route.hops)
-      for (const find of [frozenCache, unmarkedRows, unfinishedRows, unhandledDuplicate]) {
+      for (const find of [
+        frozenCache,
+        unmarkedRows,
+        unfinishedRows,
+        missingOutboxRow,
+        unhandledDuplicate,
+      ]) {
         const end = find(blueprint, route, hop);
         if (end !== undefined) ends.push({ ...end, line: hop.line });
       }
@@ -84,13 +98,16 @@ const unmarkedRows: Find = (blueprint, job, poll) => {
   return { key: `unmarked ${poll.name}`, goal: "problem", why };
 };
 
-/** A job whose rows no step takes out of its search. A job that writes elsewhere may keep its place there. */
+/** A job whose rows no step takes out of its search. A job that writes elsewhere may keep a cursor there. */
 const unfinishedRows: Find = (blueprint, job, poll) => {
-  const isOutbox = poll.name === "outbox" && isPoll(poll, job);
+  const isOutbox = isPoll(poll, job) && isOutboxTable(blueprint, poll);
   if (!isSearch(poll, job) && !isOutbox) return;
   const selected = valuesTestedBy(poll).filter(isConstant);
   const later = job.hops.filter((it) => it.line > poll.line && it.from === poll.from);
-  if (selected.length === 0 && later.some(({ verb }) => verb === "write")) return;
+  const readsWholeOutbox = isOutbox && poll.attributes["where"] === undefined;
+  const mayBeCursor = ({ verb, name }: Hop): boolean =>
+    verb === "write" && !(readsWholeOutbox && blueprint.data(name).isListed);
+  if (selected.length === 0 && later.some(mayBeCursor)) return;
   const finishes = (write: Hop): boolean => {
     const { state, mode, set } = write.attributes;
     if (write.isDelete === true || state === "done" || state === "failed") return true;
@@ -102,6 +119,24 @@ const unfinishedRows: Find = (blueprint, job, poll) => {
   return { key: `unfinished ${poll.name}`, goal: "problem", why };
 };
 
+/** A request that must lead to a step in time, but writes to no outbox from which that step is taken. */
+const missingOutboxRow: Find = (blueprint, { task, hops }, write) => {
+  if (task === undefined || write !== hops.find(isDurableWrite)) return;
+  const isMissed = (outbox: Hop | undefined): boolean =>
+    outbox !== undefined && !hops.some((it) => isSameTable(it, outbox));
+  for (const step of Object.keys(task.deadlines)) {
+    const outboxes = blueprint.routes.flatMap((route) =>
+      route.hops
+        .filter((it) => stepOf(it) === step)
+        .map((it) => outboxBehind(blueprint, route, it)),
+    );
+    if (outboxes[0] === undefined || !outboxes.every(isMissed)) continue;
+    const why = LOOSE_END_WORDS.missingOutboxRow(task.label, nameOf(outboxes[0]));
+    return { key: `no outbox row ${task.label}`, goal: "problem", why };
+  }
+  return undefined;
+};
+
 /** An insert that trusts an earlier check, although its ID can collide. */
 const unhandledDuplicate: Find = (_, { hops }, write) => {
   const { id, mode, guard = "check", onConflict } = write.attributes;
@@ -110,6 +145,25 @@ const unhandledDuplicate: Find = (_, { hops }, write) => {
   const why = LOOSE_END_WORDS.unhandledDuplicate(nameOf(write));
   return { key: `checked ${write.name}`, goal: "problem", why };
 };
+
+/** Whether a step's table is called `outbox`, or is an extra table that a request commits with the task's data. */
+function isOutboxTable(blueprint: Blueprint, hop: Hop): boolean {
+  if (hop.name === "outbox") return true;
+  const isListed = ({ name }: Hop): boolean => blueprint.data(name).isListed;
+  if (isListed(hop)) return false;
+  return blueprint.routes.some(({ request, hops }) => {
+    const writes = request === undefined ? [] : hops.filter(isDurableWrite);
+    const row = writes.find((it) => isSameTable(it, hop));
+    return row !== undefined && writes.some((it) => isListed(it) && isOneMessage(it, row));
+  });
+}
+
+/** The read or write of the outbox whose rows start a step. */
+function outboxBehind(blueprint: Blueprint, { request, hops }: Route, hop: Hop): Hop | undefined {
+  const store = [hop, ...ancestorsOf(hop)].find(({ outboxOf }) => outboxOf)?.outboxOf;
+  const sources = request === undefined ? hops.slice(0, 1) : hops.filter(({ to }) => to === store);
+  return sources.find((it) => isOutboxTable(blueprint, it));
+}
 
 function isSearch(hop: Hop, route: Route): boolean {
   return hop.attributes.state === "pending" && isPoll(hop, route);

@@ -193,6 +193,66 @@ describe("an incomplete fix does not solve its level", () => {
   });
 });
 
+describe("a lock", () => {
+  const [TICKETS, UBER] = [levelsOf("ticket-booking")[0]!, levelsOf("uber")[3]!];
+
+  test.for([
+    ["seats", "reserve", TICKETS],
+    ["assignments", "book", UBER],
+  ] as const)("on a row of `%s` prevents the race", ([table, request, level]) => {
+    const board = new LevelBoard(level);
+    for (const verb of ["write", "read"]) {
+      board.select(request, new RegExp(`${verb} ${table}`)).clause("guard", "lock");
+      expect(board.reasons).toBe("");
+    }
+  });
+
+  test("in Redis can expire while its holder still writes", () => {
+    const board = new LevelBoard(UBER).box("Redis", "cache").table("Redis", "leases");
+    board.select("book", /Trip service: /).step("Trip service", "Redis", "write", "leases");
+    board
+      .clause("guard", "lock")
+      .select("book", /write assignments/)
+      .clause("guard", "lock");
+    expect(board.reasons).toContain("A distributed lock makes the race rare");
+  });
+});
+
+describe.for(["outbox", "changes"])("a polled outbox `%s` that two requests need", (name) => {
+  const HOTEL = levelsOf("hotel-booking")[3]!;
+
+  function polled(...requests: string[]): LevelBoard {
+    const board = new LevelBoard(HOTEL).table("Booking DB", name, "id pk, hotelID");
+    for (const request of requests)
+      board
+        .select(request, /write inventory/)
+        .step("Booking API", "Booking DB", "insert", name)
+        .join();
+    board.job().step("Updater", "Booking DB", "read", name).clause("every", "10s");
+    return board.step("Updater", "Night store", "write", "availability");
+  }
+
+  test("solves once its job deletes the rows, and no request is said to be late", () => {
+    const board = polled("book", "update");
+    expect(board.reasons).toContain(`No step marks a row of \`${name}\` as done`);
+    const { isSolved, whole } = board.step("Updater", "Booking DB", "delete", name).verdict;
+    expect(isSolved).toBe(true);
+    const faults = whole.verdict.checks.flatMap((it) => it.faults);
+    expect(faults.map(({ rule }) => rule)).not.toContain("step-too-late");
+  });
+
+  test("does not solve if only one writes to it, with or without the hourly export", () => {
+    const board = polled("book").step("Updater", "Booking DB", "delete", name);
+    expect(board.reasons).toContain("“Set a price or a room count” takes effect too late");
+    const { id } = readBoard(board.text).diagrams.find(({ isJob }) => isJob)!;
+    board
+      .select(id, /write availability/)
+      .remove()
+      .remove();
+    expect(board.reasons).toContain(`“Set a price or a room count” adds no row to \`${name}\``);
+  });
+});
+
 describe("a solved level", () => {
   test("recognizes our fix, and tells another technique from it", () => {
     expect(relayed().verdict.debrief?.sameAs).toBe("feed-the-queue-from-the-database-s-log");
