@@ -158,6 +158,13 @@ test("a cache on an arrow adds three steps, and opens the blank for its expiry",
   expect(saved()).toContain("write urls [ttl=10m]");
 });
 
+test("a cache that is on the board already can be put in front of a read", () => {
+  const saved = openEditor();
+  click("read urls in DB", "+ Add a step", /New table or box/, "New Cache");
+  click(box("Cache"), /^Put it in front/, "API → DB", /^ Cache$/);
+  expect(saved()).toMatch(/API->>Cache: read urls\s+opt miss\s+API->>DB: read urls/);
+});
+
 test("a job is built from a new worker, a timer and steps", () => {
   const saved = openEditor();
   click("+ Background job", "New Worker", "read urls in DB", "10s", "+ Add a step", "send Kafka");

@@ -7,10 +7,12 @@ import {
   diagramNow,
   diagramsWriting,
   moveRow,
+  plainArrowsOf,
   readBoard,
   relayChanges,
   rowsIn,
   setBoxCell,
+  tablesReadAlong,
 } from "../../../../graders/designs/index.ts";
 import { Icon } from "../../controls/icon.tsx";
 import { BoxName } from "../draw/box-name.tsx";
@@ -57,6 +59,23 @@ export function BoxActionForm({ box, focus: { action, table }, onOpen }: Props):
   };
   if (action === "consumer")
     return <ConsumerPicker queue={name} diagram={listed} onClose={onClose} />;
+  if (action === "reads")
+    return (
+      <Picker title="Which reads?" onClose={onClose}>
+        <div className="editor-chips">
+          {plainArrowsOf(board)
+            .filter((arrow) => arrow.to !== name && tablesReadAlong(sheet.text, arrow).length > 0)
+            .map(({ from, to }) => (
+              <Chip
+                key={`${from} ${to}`}
+                onClick={() => show({ kind: "arrow", from, to, action: "cache" })}
+              >
+                {from} → {to}
+              </Chip>
+            ))}
+        </div>
+      </Picker>
+    );
   if (action === "policy") return <PolicyPicker onClose={onClose} />;
   if (action === "table" && table !== undefined)
     return <TableForm row={{ box: name, name: table }} onOpen={onOpen} />;

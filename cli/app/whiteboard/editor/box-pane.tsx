@@ -58,6 +58,14 @@ export function BoxPane({ box, focus }: { box: Box; focus: BoxFocus }): ReactEle
           ))}
         </div>
       )}
+      {kind === "cache" && (
+        <Option
+          icon="cache"
+          text="Put it in front of a read"
+          meaning="The store is read only on a miss."
+          onClick={() => open("reads")}
+        />
+      )}
       {role === "store" && (
         <Option
           icon="table"

@@ -2,11 +2,13 @@ import { Fragment, type ReactElement, type ReactNode } from "react";
 import {
   type Clause,
   clausesFor,
+  findBox,
   type Sentence,
   type SentencePart,
   type Step,
 } from "../../../../graders/designs/index.ts";
 import { Icon } from "../../controls/icon.tsx";
+import { useWhiteboard } from "../state/whiteboard.ts";
 import { comparisonText } from "../steps/step-list.tsx";
 import { unescaped } from "../text/edit-message.ts";
 import type { OpenSlot } from "./open-slot.ts";
@@ -54,6 +56,7 @@ export function StepSentence(props: Props): ReactElement {
 
 function PartLines(props: Props & { part: SentencePart; at: number }): ReactElement {
   const { step, sentence, open, onOpen, at } = props;
+  const { board } = useWhiteboard();
   const { part, verb, set, where, clauses } = props.part;
   const slot = (own: OpenSlot, label: string, text?: ReactNode): ReactElement => (
     <Slot
@@ -82,10 +85,11 @@ function PartLines(props: Props & { part: SentencePart; at: number }): ReactElem
   );
   const isSlot = ({ slotOf }: Clause): boolean => slotOf?.includes(verb) === true;
   const clauseSlot = (clause: Clause): OpenSlot => ({ kind: "clause", part: at, clause });
+  const isCacheRead = verb === "read" && findBox(board, step.to)?.kind === "cache";
+  const isCommon = ({ commonFor, attribute }: Clause): boolean =>
+    commonFor?.includes(verb) === true || (isCacheRead && attribute === "ttl");
   const common = clausesFor(part).filter(
-    (clause) =>
-      clause.commonFor?.includes(verb) &&
-      clauses.every((it) => it.clause.attribute !== clause.attribute),
+    (clause) => isCommon(clause) && clauses.every((it) => it.clause.attribute !== clause.attribute),
   );
   const hasTable = part.data !== "" && verb !== "call" && verb !== "work";
   const target = hasTable

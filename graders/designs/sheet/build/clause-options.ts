@@ -28,6 +28,7 @@ const AMOUNTS: Readonly<Record<string, readonly string[]>> = {
 
 /** The meanings that the attributes' own choices do not have, by attribute and value. */
 const MEANINGS: Readonly<Record<string, string>> = {
+  "id=counter": "One counter for all machines, such as auto-increment or a sequence",
   "miss=yes": "Runs only if the cache before it does not have the data",
   "async=yes": "The caller goes on at once",
   "replied=yes": "The server responds first, and then runs this step",

@@ -141,9 +141,8 @@ function partsOf(design: JudgedSheet): string[] {
   const { routes, design: drawn } = design.calculation.blueprint;
   const steps = routes.flatMap(({ request = "job", hops }) =>
     hops.map((hop) => {
-      const timing = chainOf(hop).some((it) => it.everySeconds !== undefined)
-        ? "timer"
-        : hop.branch;
+      const timing =
+        chainOf(hop).find((it) => it.everySeconds !== undefined)?.everySeconds ?? hop.branch;
       return `${request} ${operationOf(design, hop)} ${hop.from.capacity.role} ${hop.to.kind} ${timing}`;
     }),
   );

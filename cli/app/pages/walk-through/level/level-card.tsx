@@ -34,6 +34,9 @@ export function LevelCard(props: LevelProps & { readonly steps: StepEditing }): 
   }, [isSolved]);
   const used = board.diagrams.flatMap((it) => it.steps).flatMap(({ from, to }) => [from, to]);
   const unused = board.boxes.findLast(({ name }) => !used.includes(name));
+  const needsMoreThanSize =
+    level.criteria.reductions.length === 0 &&
+    verdict.findings.some(({ check }) => ["peak", "hotKey", "cost"].includes(check));
   const notice = useRerunNotice(verdict.items);
   const [finding] = item?.findings ?? [];
   const isAsked =
@@ -81,7 +84,10 @@ export function LevelCard(props: LevelProps & { readonly steps: StepEditing }): 
               </p>
             )}
             {sheet.text === level.sheet && editedSheet.text === level.sheet && (
-              <p>Click a box, an arrow or a step, and change it. Then run your design.</p>
+              <p>
+                Click a box, an arrow or a step, and change it. Then run your design.
+                {needsMoreThanSize && " Resizing alone does not solve this level."}
+              </p>
             )}
             {item && isAsked && <ItemPrompt key={item.key} item={item} steps={steps} />}
             {!steps.isEditing && item?.kind === "choose" && item.answerBy === "newStep" && (
