@@ -35,7 +35,7 @@ test("a refused drawing says why, and changes no file", async () => {
     ],
     [path("Client->>Web: go", "Web->>MySQL: Hold the link"), "would have to guess"],
     [path("Client->>Web: go", "Web->>Redis: SET link:{key} EX 60"), "gains ttl=60s without"],
-    [{ changes: [{ line: "shorten 2: row lock", quote }] }, "“row lock” could change the verdict"],
+    [{ changes: [{ line: "shorten 2: row lock", quote }] }, "cannot read “row lock”"],
     [path("Client->>Web: go", "Web->>Postgres: write links"), "Postgres"],
     [path("```", "## Questions", "- [x] a"), "cannot read"],
     [{ paths: [{ request: "../x", steps: [], quote }] }, "Use one of: shorten"],
