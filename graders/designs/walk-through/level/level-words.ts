@@ -50,6 +50,8 @@ export const LEVEL_WORDS = {
 } as const;
 
 export const LOOSE_END_WORDS = {
+  emptyCache: (data: string, box: string): string =>
+    `No step writes \`${data}\` to ${box}, so every read misses. Fill the cache after a miss.`,
   frozenCache: (data: string, box: string): string =>
     `No step expires, updates or deletes \`${data}\` in ${box}, so readers can get an old copy forever.`,
   unmarkedRows: (data: string, entry: ColumnValue | undefined): string =>

@@ -44,6 +44,7 @@ export function looseEndsOf({ calculation: { blueprint } }: JudgedSheet): LooseE
   for (const route of blueprint.routes)
     for (const hop of route.hops)
       for (const find of [
+        emptyCache,
         frozenCache,
         unmarkedRows,
         unfinishedRows,
@@ -55,6 +56,17 @@ export function looseEndsOf({ calculation: { blueprint } }: JudgedSheet): LooseE
       }
   return ends;
 }
+
+/** A cache in front of a store, which no step fills. */
+const emptyCache: Find = (blueprint, _, read) => {
+  if (read.to.kind !== "cache" || !isCacheRead(read) || !blueprint.fallbackOf(read)) return;
+  const fills = (hop: Hop): boolean =>
+    isSameTable(hop, read) &&
+    ((hop.verb === "write" && hop.isDelete !== true) || hop.stated?.["filledBy"] !== undefined);
+  if (blueprint.hops.some(fills)) return;
+  const why = LOOSE_END_WORDS.emptyCache(nameOf(read), read.to.name);
+  return { key: `empty ${read.name}`, goal: "problem", why };
+};
 
 /** A cache whose entries neither expire nor change after a miss has filled them. */
 const frozenCache: Find = (blueprint, _, read) => {

@@ -171,6 +171,15 @@ describe("a wrong idea fails with its own reason", () => {
 });
 
 describe("an incomplete fix does not solve its level", () => {
+  test("a cache needs a step that fills it", () => {
+    const board = cached()
+      .select("feed", /Redis: write/)
+      .remove();
+    expect(board.select("feed", /Redis: read/).clause("ttl", "10s").reasons).toContain(
+      "No step writes `tweets` to Redis",
+    );
+  });
+
   test("a cache needs a TTL or an invalidation", () => {
     expect(cached().reasons).toContain("No step expires, updates or deletes `tweets` in Redis");
     const expiring = cached()
