@@ -223,7 +223,7 @@ test("Review does not lead back to a disputed challenge", () => {
 
 test("a step is added after the step that is being edited", () => {
   const text = renderReview("uber", SILENT);
-  click("Describe this step", "Add a step after this one");
+  click("Describe this step", "+ Add a step");
   typeStep("read payments");
   expect(text()).toMatch(/write assignments\n.*read payments\n/);
 });

@@ -38,6 +38,8 @@ export function RequestPane({ before, focus, marks }: Props): ReactElement {
       ? !step.isReply && isSameLink(step, focus)
       : focus.kind === "step" && focus.index === index,
   );
+  const afterSelected =
+    focus.kind === "step" && selected[0]?.isReply === false ? focus.index + 1 : undefined;
   const showRequest = (id: string): void => {
     const isEmpty = whiteboard.board.diagrams.find((it) => it.id === id)?.steps.length === 0;
     show({ kind: isEmpty ? "new" : "request", keepsFocus: true }, id);
@@ -82,7 +84,7 @@ export function RequestPane({ before, focus, marks }: Props): ReactElement {
             graded={before}
             marks={marksNow(before, diagram, marks)}
             onStep={(step) => show({ kind: "step", index: diagram.steps.indexOf(step) })}
-            onAdd={() => show({ kind: "new" })}
+            onAdd={() => show({ kind: "new", count: afterSelected })}
           />
         </>
       )}
