@@ -55,7 +55,7 @@ function enlarged(sheet: string): string {
   return text;
 }
 
-/** Runs `kata open` on a workspace with this sheet, and opens the form for the box's size. */
+/** Runs `kata open` on a workspace with this sheet, and opens its result. */
 async function openBoard(main: string, sheet: string): Promise<Page> {
   const cwd = join(scratch, String(servers.length));
   mkdirSync(join(cwd, "worksheets"), { recursive: true });
@@ -73,20 +73,23 @@ async function openBoard(main: string, sheet: string): Promise<Page> {
   // The result shows the load of every box, and an open challenge may not.
   const result = page.getByRole("button", { name: "Result", exact: true });
   if (await result.isVisible()) await result.click();
-  await page.locator(BOX).dispatchEvent("click");
-  await page.getByRole("button", { name: "Details" }).click();
-  await page.getByLabel("Machines", { exact: true }).waitFor();
   return page;
 }
 
+/** Up to 0.7.0, the size is in a card that stays open. Later builds have it in the editor, which "Run it" closes. */
 async function timeEdit(page: Page, machines: number): Promise<Timing> {
-  await page.getByLabel("Machines", { exact: true }).selectText();
+  const field = page.getByLabel("Machines", { exact: true });
+  if (!(await field.isVisible())) {
+    await page.locator(BOX).dispatchEvent("click");
+    await page.getByRole("button", { name: /^(?:Details|Add machines)/ }).click();
+  }
+  await field.selectText();
   await setTimeout(PAUSE_MS);
   return await page.evaluate(`new Promise((resolve) => {
-    const figure = () => document.querySelector("${BOX} .use").textContent;
+    const figure = () => document.querySelector("${BOX} .use")?.textContent;
     const old = figure();
     const observer = new MutationObserver(() => {
-      if (figure() === old) return;
+      if ((figure() ?? old) === old) return;
       observer.disconnect();
       document.body.getBoundingClientRect();
       const layoutMs = performance.now() - startedMs;
@@ -97,6 +100,7 @@ async function timeEdit(page: Page, machines: number): Promise<Timing> {
     observer.observe(document, { subtree: true, childList: true, characterData: true });
     const startedMs = performance.now();
     document.execCommand("insertText", false, "${machines}");
+    document.querySelector(".editor-pane .primary")?.click();
   })`);
 }
 
