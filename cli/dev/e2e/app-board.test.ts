@@ -99,7 +99,8 @@ describe("the layout of boards in the app", IN_BROWSER, () => {
     await page
       .locator('[data-row="positions"] button')
       .dragTo(page.locator(".react-flow__pane"), { targetPosition: { x: 20, y: 90 } });
-    await page.getByRole("button", { name: "+ Cache" }).first().click();
+    await page.getByRole("button", { name: "New Cache" }).click();
+    await page.getByRole("button", { name: "Run it" }).click();
     await page.locator(".level-costs").waitFor();
     expect(await seriousFaults(page)).toEqual([]);
 
@@ -188,7 +189,7 @@ describe("the layout of boards in the app", IN_BROWSER, () => {
     await board.button("write rides in Database").press("Enter");
     await check(".step-strip");
     await board.steps().last().click();
-    await check(".trace-card");
+    await check(".editor-tray");
     await board.stage("Review").click();
     await check(".challenge-card");
     await board.choose("Mock interview");
