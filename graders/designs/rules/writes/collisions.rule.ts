@@ -22,7 +22,7 @@ const MESSAGES = {
   "check-finds-id-free": defineMessage({
     isCause: true,
     word: (): Message => ({
-      what: "The check is a separate step, so two servers can both find the ID free, and the second write overwrites the first.",
+      what: "Two checks can both find the ID free, and one write overwrites the other.",
     }),
   }),
   "ask-taken-id": defineMessage({
