@@ -17,8 +17,11 @@ export const LENGTHS = [35, 45, 60, 90] as const;
  */
 export const SNAPSHOTS = ["unasked", "first", "twist", "final", "seen", "own"] as const;
 export type Snapshot = (typeof SNAPSHOTS)[number];
-/** A question is `withdrawn` if it was about something that an assistant had drawn wrongly. */
-export const OUTCOMES = ["fixed", "answered", "left", "withdrawn"] as const;
+/**
+ * A question is `withdrawn` if it was about something that an assistant had drawn wrongly, and
+ * `skipped` if its challenge passes and the candidate had explained it before.
+ */
+export const OUTCOMES = ["fixed", "answered", "left", "withdrawn", "skipped"] as const;
 /** Who leads a round: kata's own interviewer, or the user's assistant through `kata mcp`. */
 export const INTERVIEWERS = ["kata", "assistant"] as const;
 export const SPEAKERS = ["candidate", "interviewer"] as const;
@@ -29,6 +32,23 @@ export interface RubricRating {
   readonly score?: number | undefined;
   readonly quote?: string | undefined;
   readonly reason: string;
+  /** What the candidate should do to improve. */
+  readonly nextStep?: string | undefined;
+}
+
+/** A statement of the candidate's that is false, in an assistant's opinion. */
+export interface FalseClaim {
+  readonly quote: string;
+  readonly correction: string;
+  /** Whether the candidate took it back during the interview. */
+  readonly wasRetracted?: boolean | undefined;
+}
+
+/** The box or the step that the candidate takes for the weakest of their design. */
+export interface WeakestPick {
+  /** For a step, the box that it goes to. */
+  readonly box: string;
+  readonly step?: { readonly request: string; readonly from: string; readonly text: string };
 }
 
 /** An edit that an assistant made to the sheet. */
@@ -113,7 +133,14 @@ export type SessionEvent = { readonly at: number; readonly epochMs?: number } & 
       readonly isPredicted?: boolean;
       readonly guess?: string;
     }
-  | { readonly kind: "closed"; readonly outcome: (typeof OUTCOMES)[number]; readonly text: string }
+  | ({ readonly kind: "weakest" } & WeakestPick)
+  /** `quote` has the words with which the candidate explained a skipped challenge. */
+  | {
+      readonly kind: "closed";
+      readonly outcome: (typeof OUTCOMES)[number];
+      readonly text: string;
+      readonly quote?: string;
+    }
   | {
       readonly kind: "remark";
       readonly text: string;
@@ -154,15 +181,28 @@ export type SessionEvent = { readonly at: number; readonly epochMs?: number } & 
   | { readonly kind: "continued" }
   | { readonly kind: "done" }
   | { readonly kind: "handover"; readonly to: (typeof INTERVIEWERS)[number] }
-  /** A message of the chat, as the assistant recorded it. */
-  | { readonly kind: "turn"; readonly speaker: (typeof SPEAKERS)[number]; readonly text: string }
+  /**
+   * A message of the chat, as the assistant recorded it. `question` is the number of kata's question that it asks
+   * or answers, or 0 for none of them. Up to version 0.7.0, turns lack it, and belong to the open question.
+   */
+  | {
+      readonly kind: "turn";
+      readonly speaker: (typeof SPEAKERS)[number];
+      readonly text: string;
+      readonly question?: number;
+    }
   | ({ readonly kind: "drawn" } & Drawing)
   | { readonly kind: "undone" }
   /** Figures that kata gave the assistant. */
   | { readonly kind: "computed"; readonly text: string }
   /** The candidate's own rating of a spoken answer, after the round. `made` has the indexes of the points that they made. */
   | { readonly kind: "self-rating"; readonly question: string; readonly made: readonly number[] }
-  | { readonly kind: "opinion"; readonly ratings: readonly RubricRating[] }
+  /** Without `falseClaims`, the assistant has not said whether there were any. */
+  | {
+      readonly kind: "opinion";
+      readonly ratings: readonly RubricRating[];
+      readonly falseClaims?: readonly FalseClaim[] | undefined;
+    }
 );
 
 /** An event without its time. */

@@ -86,8 +86,13 @@ export const Ratings = z
       score: z.int().min(1).max(4).optional(),
       quote: text.optional(),
       reason: text,
+      nextStep: text.optional(),
     }),
   )
+  .readonly();
+
+export const FalseClaims = z
+  .array(z.object({ quote: text, correction: text, wasRetracted: z.boolean().optional() }))
   .readonly();
 
 /** The required fields of each kind of event, other than its times. */
@@ -121,7 +126,8 @@ const FIELDS: Readonly<Record<SessionEvent["kind"], z.ZodRawShape>> = {
     }),
   },
   figure: { text, isPredicted: z.boolean().optional(), guess: text.optional() },
-  closed: { outcome: z.enum(OUTCOMES), text },
+  weakest: { box: text, step: z.object({ request: text, from: text, text }).optional() },
+  closed: { outcome: z.enum(OUTCOMES), text, quote: text.optional() },
   remark: { text, isQuestion: z.boolean().optional(), offers, figures },
   placed: placing,
   unplaced: placing,
@@ -147,7 +153,7 @@ const FIELDS: Readonly<Record<SessionEvent["kind"], z.ZodRawShape>> = {
   continued: {},
   done: {},
   handover: { to: z.enum(INTERVIEWERS) },
-  turn: { speaker: z.enum(SPEAKERS), text },
+  turn: { speaker: z.enum(SPEAKERS), text, question: z.int().nonnegative().optional() },
   drawn: {
     summary: text,
     quotes: z.array(text),
@@ -160,7 +166,7 @@ const FIELDS: Readonly<Record<SessionEvent["kind"], z.ZodRawShape>> = {
   undone: {},
   computed: { text },
   "self-rating": { question: text, made: z.array(z.int().nonnegative()) },
-  opinion: { ratings: Ratings },
+  opinion: { ratings: Ratings, falseClaims: FalseClaims.optional() },
 };
 const SCHEMAS = new Map(
   Object.entries(FIELDS).map(([kind, fields]) => [

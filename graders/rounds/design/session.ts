@@ -52,6 +52,8 @@ export class Session {
   readonly snapshots = new Map<Snapshot, string>();
   /** The assistant's edits that have not been undone, oldest first. */
   readonly drawings: Drawing[] = [];
+  /** The number of the last probe or follow-up, counting from 1. */
+  questionNumber = 0;
   open: OpenProbe | undefined;
   /** The last follow-up, until something else is asked. */
   followUp:
@@ -193,6 +195,7 @@ export class Session {
   /** Tracks whose turn it is, and about what. */
   #converse(event: SessionEvent): void {
     const { open, followUp, at } = this;
+    if (event.kind === "probe" || event.kind === "follow-up") this.questionNumber += 1;
     switch (event.kind) {
       case "probe":
         this.open = {
@@ -218,8 +221,7 @@ export class Session {
         break;
       case "note":
       case "turn":
-        // Asking for a break answers nothing.
-        if (event.kind === "turn" && (event.speaker === "interviewer" || this.isPaused)) break;
+        if (event.kind === "turn" && !this.#answersOpenQuestion(event)) break;
         if (open !== undefined) {
           const isAnswered = open.isAnswered || isAnswer(event);
           this.open = { ...open, activeAt: at, answers: open.answers + 1, isAnswered };
@@ -234,6 +236,8 @@ export class Session {
         if (followUp !== undefined) this.#setFollowUp({ ...followUp, hints: followUp.hints + 1 });
         break;
       case "section":
+        // An assistant's sections only keep the time.
+        if (this.isAssisted) break;
         if (open?.probe.topic === "estimate") this.open = undefined;
         this.#setFollowUp(undefined);
         break;
@@ -253,6 +257,12 @@ export class Session {
       default:
         break;
     }
+  }
+
+  #answersOpenQuestion(turn: SessionEvent & { readonly kind: "turn" }): boolean {
+    const { speaker, question = this.questionNumber } = turn;
+    // Asking for a break answers nothing.
+    return speaker === "candidate" && question === this.questionNumber && !this.isPaused;
   }
 
   #setFollowUp(followUp: Session["followUp"]): void {

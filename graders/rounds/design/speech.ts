@@ -119,6 +119,7 @@ export function speechFor(session: Session, event: SessionEvent): Speech[] {
       );
     case "undone":
       return quiet("Your assistant took its last drawing back.");
+    case "weakest":
     case "computed":
     case "opinion":
     case "self-rating":
