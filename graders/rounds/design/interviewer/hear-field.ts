@@ -27,14 +27,15 @@ export function* hearField(
   const { id } = field;
   const read = `I read ${reading.text}.`;
   const figures = withheldInputs(session, id);
-  if (figures.length > 0 && !wouldBeRight(session, id, text, sheet)) {
+  if (figures.length > 0 && !wouldBeRight(session, id, reading.figure, sheet)) {
     // Assuming other figures is no mistake in estimating, so this is no try.
     const given = figures.map((it) => figureText(session, it)).join(" ");
     const reply = `${read} Here is what I assume. ${given} Work it out again with that.`;
     return yield { kind: "remark", text: reply, figures };
   }
   const row = { part: "estimate", id } as const;
-  yield { kind: "spoken", answer: { ...row, text, replaces: writtenAnswer(sheet.text, row) } };
+  const replaces = writtenAnswer(sheet.text, row);
+  yield { kind: "spoken", answer: { ...row, text: reading.figure, replaces } };
   yield judgeEstimate(session, id, read, sheet);
 }
 

@@ -4,11 +4,17 @@ import { readAnswerValue } from "../../../designs/quantity/parse-quantity.ts";
 import { spokenCount, spokenTime } from "../../../designs/quantity/spoken-figures.ts";
 import { splitCompound, unitMeanings } from "../../../designs/quantity/units.ts";
 import type { Estimate } from "../../../designs/task/system.ts";
+import { type Clause, estimateClauses } from "./estimate-clauses.ts";
 
 /** What a field makes of its text: the value in words, or why it is refused. */
-export interface Reading {
-  readonly isRead: boolean;
+export type Reading =
+  /** `figure` is the number or the calculation alone, which the worksheet reads as the same value. */
+  | { readonly isRead: true; readonly text: string; readonly figure: string }
+  | { readonly isRead: false; readonly text: string };
+
+interface Figure {
   readonly text: string;
+  readonly value: number;
 }
 
 /** A figure and a calculation of each kind. Their digits only count up, so that nobody takes them for a hint. */
@@ -29,35 +35,116 @@ const WANTED: Readonly<Record<Kind, string>> = {
   bandwidth: "a bandwidth, with a unit such as MB/s or GB/s",
   duration: "a time, with a unit such as ms, seconds or days",
 };
-const NOT_PLAIN = "I need one number, or a plain calculation with + - * / and no words.";
+const UNCLEAR = "I cannot tell which figure you mean. Give one number, or one calculation.";
 
-/** The sheet's reader would pick one figure out of several, or drop a remark. */
-const SEVERAL_PARTS = /[;:]|[,.]\s|[^-+*/^x×(\s]\s*\(|=.*=/;
+const NUMBER = /[\d.,]*\d/g;
 const OPERATOR_WORD = /^(?:[ex]|per|an?|times)$/;
 const NUMBER_WORD =
-  /^(?:one|two|three|four|five|six|seven|eight|nine|ten|eleven|twelve|\w+teen|\w+[^i]ty|half|twice|double)$/;
+  /^(?:one|two|three|four|five|six|seven|eight|nine|ten|eleven|twelve|\w+teen|(?:twen|thir|for|fif|six|seven|eigh|nine)ty|half|twice|double)$/;
+/** Words that take a figure back, or change it. */
+const DOUBT =
+  /\b(?:no|not|never|wrong|wait|sorry|actually|or|but|too|plus|minus|times|more|less|per|each|half|halved|twice|(?:doubl|tripl|multipl|divid)\w+)\b|n['’]t\b/i;
+/** Words that may come before a figure, and leave it as it is. */
+const LEAD_IN = new Set(
+  (
+    "i i'd i'll we we'd we'll it it's that my our the would will should say think guess estimate expect " +
+    "get need have be is are comes to go with let's ok okay well um hmm maybe probably perhaps about " +
+    "around roughly approximately approx nearly almost something like on order of in total answer " +
+    "at peak average"
+  ).split(" "),
+);
+const QUALIFIER = /\s(?:at (?:the )?peak|on average|in total|overall|or so|give or take)\b/gi;
+const QUESTION = /^(?:is|are|will|would|should|have)\b.*\?$/i;
+/** The worksheet's reader drops it, and would take "100M over 30 days" for 100M per second. */
+const PERIOD = /\s(?:over|in|for|across)\s/i;
+const SHARE = /^(?:about |roughly |~)?[\d.]+ ?% (?:of|are|is)\b/i;
+/** A result may be rounded this far from its calculation. */
+const MAX_ROUNDING = 1.25;
 
-/** Reads one figure or a plain calculation, and nothing else. */
-export function readFigure(typed: string, { kind, label }: Estimate): Reading {
-  const isPlain = !SEVERAL_PARTS.test(typed) && typed.split(/[\d.,]*\d/).every(isUnit);
-  if (!isPlain) return { isRead: false, text: NOT_PLAIN };
-  const read = readAnswerValue(typed, { kind, label });
-  if (!read.ok || read.value === 0 || read.slip !== undefined)
-    return { isRead: false, text: `I need ${WANTED[kind]}.` };
-  const picksOne = read.notes.some(({ rule }) => /-as-(?:first|midpoint)$/.test(rule));
-  return picksOne
-    ? { isRead: false, text: NOT_PLAIN }
-    : { isRead: true, text: figureInWords(read.value, kind) };
+/** Reads an estimate that has one clear figure or calculation, with or without words around it. */
+export function readFigure(typed: string, estimate: Estimate): Reading {
+  const figure = answerIn(typed, estimate);
+  if (figure !== undefined)
+    return { isRead: true, text: figureInWords(figure.value, estimate.kind), figure: figure.text };
+  const hasSeveral = numbersIn(typed) > 1;
+  return { isRead: false, text: hasSeveral ? UNCLEAR : `I need ${WANTED[estimate.kind]}.` };
+}
+
+/** The figure that is the answer, unless another one competes with it or a remark takes it back. */
+function answerIn(typed: string, estimate: Estimate): Figure | undefined {
+  // Each condition has its own answer.
+  if (/\bif\b.*\bif\b/i.test(typed)) return undefined;
+  if (QUESTION.test(typed)) return undefined;
+  const clauses = estimateClauses(typed).filter(({ role }) => role !== "premise");
+  const stated = clauses.filter(({ text }) => clauses.length === 1 || numbersIn(text) > 0);
+  if (clauses.some((it) => !stated.includes(it) && changesFigure(it.text))) return undefined;
+  const answer = stated.findLast(({ role }) => role === "result") ?? stated[0];
+  const figure = answer && figureIn(answer, estimate);
+  if (answer === undefined || figure === undefined) return undefined;
+
+  const agrees = (clause: Clause): boolean => {
+    const { value = 0 } = figureIn(clause, estimate) ?? {};
+    return Math.max(value / figure.value, figure.value / value) <= MAX_ROUNDING;
+  };
+  const explains = (clause: Clause): boolean =>
+    estimate.kind !== "ratio" && SHARE.test(clause.text) && numbersIn(clause.text) === 1;
+  const isAlternative = ({ text }: Clause): boolean => /^(?:or|but|not)\b/i.test(text);
+  const before = stated.slice(0, stated.indexOf(answer));
+  const after = stated.slice(before.length + 1);
+  if (stated.some(isAlternative) || !after.every((it) => agrees(it) || explains(it)))
+    return undefined;
+  if (before.every(agrees)) return figure;
+  // "50M users, 20% online, so 10M" works the answer out. "10M, so 100 servers" goes on from it.
+  const isWorkedOut =
+    before.every(({ role, text }) => role === "statement" && !text.includes("=")) &&
+    numbersIn(before.map(({ text }) => text).join(" ")) > 1;
+  const known = wordsOf(estimate.label);
+  const words = wordsOf(answer.text.slice(answer.text.search(/\d/)));
+  const isWhatWasAsked = words.every((word) => isUnit(word) || known.includes(word));
+  return isWorkedOut && isWhatWasAsked ? figure : undefined;
+}
+
+function changesFigure(remark: string): boolean {
+  const measures = (word: string): boolean => word.length > 1 && unitMeanings(word).length > 0;
+  const rest = ` ${remark}`.replace(QUALIFIER, "");
+  return DOUBT.test(rest) || wordsOf(rest).some((it) => measures(it) || NUMBER_WORD.test(it));
+}
+
+/** The one figure or plain calculation of a clause. The words of the estimate's label change nothing. */
+function figureIn({ text }: Clause, { kind, label }: Estimate): Figure | undefined {
+  const known = wordsOf(label).filter((word) => !isUnit(word));
+  const words = text.replace(QUALIFIER, "").replaceAll("’", "'").split(/\s+/);
+  const isKnown = (word: string): boolean => known.includes(word.toLowerCase());
+  const start = words.findIndex((word) => !LEAD_IN.has(word.toLowerCase()) && !isKnown(word));
+  const said = words.slice(start);
+  const bare = said.filter((word, at) => !isKnown(word) || OPERATOR_WORD.test(said[at - 1] ?? ""));
+  for (const figure of [said.join(" "), bare.join(" ")]) {
+    if (/=.*=/.test(figure) || !figure.split(NUMBER).every(isUnitPhrase)) continue;
+    const read = readAnswerValue(figure, { kind, label });
+    if (!read.ok || read.value === 0 || read.slip !== undefined) continue;
+    const picksOne = read.notes.some(({ rule }) => /-as-(?:first|midpoint)$/.test(rule));
+    const dropsUnit = read.guesses.length > 0 && PERIOD.test(figure);
+    if (!picksOne && !dropsUnit) return { text: figure, value: read.value };
+  }
+  return undefined;
 }
 
 /** Between two numbers, one word may say what is counted, as in "40 links a second". */
-function isUnit(text: string): boolean {
-  const words = text.toLowerCase().match(/\p{L}+/gu) ?? [];
-  const others = words.filter(
-    (word) =>
-      !OPERATOR_WORD.test(word) && splitCompound(word).some((it) => unitMeanings(it).length === 0),
-  );
-  return others.length <= 1 && !others.some((word) => NUMBER_WORD.test(word));
+function isUnitPhrase(text: string): boolean {
+  const others = wordsOf(text).filter((word) => !isUnit(word));
+  return others.length <= 1 && !others.some((word) => NUMBER_WORD.test(word) || DOUBT.test(word));
+}
+
+function isUnit(word: string): boolean {
+  return OPERATOR_WORD.test(word) || splitCompound(word).every((it) => unitMeanings(it).length > 0);
+}
+
+function wordsOf(text: string): string[] {
+  return text.toLowerCase().match(/\p{L}+/gu) ?? [];
+}
+
+function numbersIn(text: string): number {
+  return text.match(NUMBER)?.length ?? 0;
 }
 
 function figureInWords(value: number, kind: Kind): string {
