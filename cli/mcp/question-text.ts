@@ -62,6 +62,7 @@ function directions({ probe }: OpenProbe, ask: string): string {
       return `Not on the board yet: ${ask}\nIf the candidate has already said it, draw it now. Otherwise ask, and suggest nothing. ${GIVING_UP}`;
     case "weakness":
       return `The design breaks: ${ask}\nTell them what goes wrong for the user, in your own words, without any fix that this finding suggests. Draw their change, and call next_question to test it. ${GIVING_UP}`;
+    case "weakest":
     case "choice":
     case "talk":
       if (probe.entry !== undefined)

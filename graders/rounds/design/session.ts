@@ -198,6 +198,8 @@ export class Session {
     if (event.kind === "probe" || event.kind === "follow-up") this.questionNumber += 1;
     switch (event.kind) {
       case "probe":
+        // An interrupted entry is taken up again.
+        if (open?.probe.entry !== undefined) this.probed.delete(open.probe.key);
         this.open = {
           probe: event.probe,
           activeAt: at,

@@ -2,10 +2,10 @@ import { LETTERS } from "../../../designs/task/option-letters.ts";
 
 /**
  * `silence` asks for something that the sheet does not say, and holds nothing against it yet. A `weakness`
- * is a fault of the design. Both are settled on the sheet; `talk` is settled by an answer. Only
- * older logs have a `choice`, which let the candidate pick the next topic.
+ * is a fault of the design. Both are settled on the sheet; `talk` is settled by an answer, and `weakest` by
+ * picking a box or a step. Only older logs have a `choice`, which let the candidate pick the next topic.
  */
-export const TOPICS = ["estimate", "silence", "weakness", "talk", "choice"] as const;
+export const TOPICS = ["estimate", "silence", "weakness", "talk", "weakest", "choice"] as const;
 
 /** A question about the candidate's own sheet. It is logged whole, so the report needs no regrading. */
 export interface Probe {
