@@ -1,7 +1,8 @@
 import { KataError } from "../../../model/kata-error.ts";
+import { withPassage } from "../changed-passage.ts";
 import { carryEdit } from "../first-design/carry-edit.ts";
 import { settle } from "../interviewer/follow-probe.ts";
-import type { UntimedEvent, Snapshot } from "../session-event.ts";
+import type { SessionEvent, UntimedEvent, Snapshot } from "../session-event.ts";
 import type { Session } from "../session.ts";
 import { viewSheet } from "../sheet-view.ts";
 import type { Dictation } from "./dictation.ts";
@@ -38,9 +39,20 @@ export function undoInFirstDesign(session: Session): UntimedEvent[] {
   return copiesOf(session).flatMap(({ of, text, takenAt }): UntimedEvent[] => {
     const isInside =
       of === "own" || last.isCorrection === true || events.findIndex((it) => it === last) < takenAt;
-    const without = isInside ? undone(text, last.undoPatch) : undefined;
+    const without =
+      (isInside ? undone(text, last.undoPatch) : undefined) ??
+      (of === "own"
+        ? withoutPassage(text, events[events.findIndex((it) => it === last) - 1])
+        : undefined);
     return without === undefined ? [] : [{ kind: "snapshot", of, text: without }];
   });
+}
+
+/** Takes out the details of a drawing that went into the first design only in part. */
+function withoutPassage(own: string, event: SessionEvent | undefined): string | undefined {
+  if (event?.kind !== "snapshot" || event.of !== "own" || event.replaces === undefined)
+    return undefined;
+  return withPassage(own, { text: event.replaces, replaces: event.text });
 }
 
 /** Whether the assistant has just taken a drawing out of the first design. The next drawing replaces it. */

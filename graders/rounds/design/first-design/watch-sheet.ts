@@ -6,13 +6,14 @@ import { ownDesign } from "../own-design.ts";
 import { hasHadHint, posedChallenges } from "../posed-challenges.ts";
 import type { UntimedEvent } from "../session-event.ts";
 import type { Session } from "../session.ts";
-import type { SheetView } from "../sheet-view.ts";
+import { type SheetView, viewSheet } from "../sheet-view.ts";
 import { carryEdit } from "./carry-edit.ts";
+import { withFirstAttributes, withFirstSettings, withFirstSizes } from "./first-details.ts";
 import { firstSheet } from "./first-sheet.ts";
 
 /**
  * What the log needs to know about the worksheet as it is now: the first design once a challenge is posed,
- * help that the worksheet notes, and each edit. A first answer also goes into the first design.
+ * help that the worksheet notes, and each edit. A first answer or a new detail also goes into the first design.
  */
 export function watchSheet(session: Session, sheet: SheetView): UntimedEvent[] {
   if (!session.isReactive || session.isDone || sheet.isBlank("diagram")) return [];
@@ -28,13 +29,13 @@ export function watchSheet(session: Session, sheet: SheetView): UntimedEvent[] {
   const isHelped =
     hasHadHint(session) ||
     posedChallenges(session).some((it) => it.id === entry?.id && it.wasHelped);
-  if (isHelped) return events;
-  if (entry?.challenge?.withHelp === true)
+  if (!isHelped && entry?.challenge?.withHelp === true)
     return [...events, { kind: "hint", text: "The change that kata suggested counts as help." }];
-  const answered = withFirstAnswer(session, own, seen, text);
-  return answered === own
+  const answered = isHelped ? own : withFirstAnswer(session, own, seen, text);
+  const detailed = withFirstDetails(session, answered, seen, text, isHelped);
+  return detailed === own
     ? events
-    : [...events, { kind: "snapshot", of: "own", ...changedPassage(own, answered) }];
+    : [...events, { kind: "snapshot", of: "own", ...changedPassage(own, detailed) }];
 }
 
 export function keepFirstDesign(session: Session, { text }: SheetView): UntimedEvent[] {
@@ -66,6 +67,59 @@ function withFirstAnswer(session: Session, own: string, before: string, after: s
   // An answer that builds on a repair may make no sense in the first design.
   const isBroken = first.isComputed && now.isComputed && !result.isComputed;
   return isBroken ? own : answered;
+}
+
+/** The first design with the details that an edit gives for the first time, whichever question is open. */
+function withFirstDetails(
+  session: Session,
+  own: string,
+  before: string,
+  after: string,
+  isHelped: boolean,
+): string {
+  const { item } = openEntry(session, viewSheet(before)) ?? {};
+  const isLed = isHelped || item?.kind === "failure";
+  const box = item?.place.box;
+  // A hint without a box may be about any. After the twist, details are meant for another task.
+  if ((isHelped && box === undefined) || session.twist !== undefined) return own;
+  const criticized = criticizedBoxes(session);
+  if (isLed && box !== undefined) criticized.add(box);
+  const last = session.events.findLast(({ kind }) => kind !== "remark");
+  const isStillTyping = last?.kind === "snapshot" && last.of === "own" && "replaces" in last;
+  const edit = { before, after, criticized, isStillTyping };
+  const sized = withFirstSizes(own, edit);
+  const detailed = isLed ? sized : withFirstSettings(withFirstAttributes(sized, edit), edit);
+  if (detailed === own) return own;
+  // A failure at one box can be repaired at another.
+  const named = namedFailures(session, own);
+  const wasComputed = standingOf(session, own).isComputed;
+  const isNoRepair = (text: string): boolean =>
+    [...named].every((key) => namedFailures(session, text).has(key)) &&
+    (standingOf(session, text).isComputed || !wasComputed);
+  return [detailed, sized].find(isNoRepair) ?? own;
+}
+
+/** The keys of a worksheet's failures in the entries that did not pass when they were posed. */
+function namedFailures(session: Session, text: string): Set<string> {
+  const posed = session.events.flatMap((it) =>
+    it.kind === "probe" && it.probe.topic !== "talk" ? (it.probe.entry ?? []) : [],
+  );
+  const { agenda = [] } = ownDesign(session, { text }) ?? {};
+  const items = agenda.filter(({ id }) => posed.includes(id)).flatMap((it) => it.items);
+  return new Set(items.filter(({ kind }) => kind === "failure").map(({ key }) => key));
+}
+
+/** The boxes of the questions that named a failure, or had a hint. */
+function criticizedBoxes({ events }: Session): Set<string> {
+  const boxes: string[] = [];
+  let open: readonly string[] = [];
+  for (const event of events) {
+    if (event.kind === "probe") open = event.probe.boxes;
+    if (event.kind === "closed") open = [];
+    const isFailure = event.kind === "probe" && event.probe.topic === "weakness";
+    if (isFailure || event.kind === "hint") boxes.push(...open);
+  }
+  return new Set(boxes);
 }
 
 /** How one version of the worksheet does in the open entry. */
