@@ -75,9 +75,12 @@ export { conductSession } from "./design/interviewer/conduct-session.ts";
 export { type Floor, floorOf } from "./design/interviewer/floor.ts";
 export { idleReply } from "./design/interviewer/idle-reply.ts";
 export { hintFor } from "./design/interviewer/give-hint.ts";
-export { stamp } from "./design/interviewer/interviewer.ts";
+export { interviewerOf } from "./design/interviewer/choose-interviewer.ts";
+export { stamp } from "./design/interviewer/clock.ts";
+export type { Command } from "./design/interviewer/command.ts";
+export { type Speech, speechFor } from "./design/interviewer/speech-for.ts";
 export { lookUp } from "./design/interviewer/look-up.ts";
-export { type Command, MAX_NOTE_LENGTH, TAGS } from "./design/interviewer/read-command.ts";
+export { MAX_NOTE_LENGTH, TAGS } from "./design/interviewer/read-command.ts";
 export { searchQuestions } from "./design/search-questions.ts";
 export { unfinishedMessage } from "./design/notation/unfinished-message.ts";
 export { transcriptOf } from "./design/report/transcript.ts";
@@ -127,14 +130,7 @@ export {
 } from "./design/session-log.ts";
 export { type OpenProbe, Session } from "./design/session.ts";
 export { type SheetView, viewSheet } from "./design/sheet-view.ts";
-export {
-  changeText,
-  clockText,
-  type Speech,
-  speechFor,
-  timeText,
-  titleOf,
-} from "./design/speech.ts";
+export { changeText, clockText, timeText, titleOf } from "./design/speech.ts";
 export { writtenAnswer } from "./design/spoken-answers.ts";
 export { startSession } from "./design/start-session.ts";
 export { toldAssumptions, withoutFigures } from "./design/withheld-figures.ts";

@@ -12,7 +12,7 @@ import { roundReport } from "./report/round-report.ts";
 import { appendSessionEvent, readSessionLog } from "./session-log.ts";
 import { Session } from "./session.ts";
 import { viewSheet } from "./sheet-view.ts";
-import { speechFor } from "./speech.ts";
+import { speechFor } from "./interviewer/speech-for.ts";
 
 const SOUND = shortenerSheet();
 const SILENT = SOUND.replace(", mode=insert", "");

@@ -1,5 +1,5 @@
 import { type ReactElement, useRef, useState } from "react";
-import type { Command } from "../../../../graders/rounds/index.ts";
+import { type Command, interviewerOf } from "../../../../graders/rounds/index.ts";
 import { withCode } from "../../../ui/markdown/with-code.tsx";
 import { Button } from "../../../ui/parts/button.tsx";
 import { useDispatch } from "../state/use-ui.ts";
@@ -75,7 +75,7 @@ export function Reply({ live, send }: Props): ReactElement {
           ))}
         </div>
       )}
-      {shown === "sheet" && session.open === undefined && session.isReactive && (
+      {shown === "sheet" && session.open === undefined && interviewerOf(session).watchesSheet && (
         <p className="soft">{DIRECTIONS[session.section.id]}</p>
       )}
       <div className="row">

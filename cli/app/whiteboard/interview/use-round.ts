@@ -10,6 +10,7 @@ import {
 import {
   type Command,
   completeSheet,
+  interviewerOf,
   type SessionEvent,
   type Session,
 } from "../../../../graders/rounds/index.ts";
@@ -120,5 +121,6 @@ function lockedStagesOf(session: Session | undefined): Stage[] {
 /** The running session, if kata's own interviewer leads it and so controls what the candidate sees. */
 export function useWithholdingSession(): Session | undefined {
   const session = use(RoundContext)?.live?.session;
-  return session?.isReactive === true && !session.isDone ? session : undefined;
+  if (session === undefined || session.isDone) return undefined;
+  return interviewerOf(session).watchesSheet ? session : undefined;
 }

@@ -1,5 +1,6 @@
 import { type Diagram, readBoard } from "../../../../graders/designs/index.ts";
 import {
+  interviewerOf,
   numberedSteps,
   type OpenEntry,
   openEntry,
@@ -66,7 +67,9 @@ export function changeDirections(open: OpenEntry): string {
 /** All requests and jobs, and how to change them. */
 export function allStepsText(session: Session, sheet: SheetView): string {
   const design =
-    session.isReactive && session.isScopeAgreed ? ownDesign(session, sheet) : undefined;
+    interviewerOf(session).watchesSheet && session.isScopeAgreed
+      ? ownDesign(session, sheet)
+      : undefined;
   if (design === undefined) return "There are no steps to list now.";
   return [...readBoard(design.text).diagrams.map((it) => stepsText(design, it)), CHANGES].join(
     "\n\n",

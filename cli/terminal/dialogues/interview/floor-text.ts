@@ -5,6 +5,7 @@ import {
   fieldForm,
   type Floor,
   floorOf,
+  interviewerOf,
   offeredOptions,
   openEntry,
   type Session,
@@ -26,9 +27,15 @@ const SECTION_TASKS: Readonly<Record<string, string>> = {
 /** The numbered options, if there are any, and what to type now. */
 export function floorParagraphs(session: Session, sheet: SheetView, page: Page): string[] {
   const search = currentSearch(session);
-  if (session.isPaused || (!session.isReactive && search === undefined)) return [];
+  if (session.isPaused) return [];
   const quiet = (text: string): string => page.style.dim(wrap(text, page.width, INDENT, INDENT));
   if (unfinishedMessage(session) !== undefined) return [quiet("Go on, and close the bracket.")];
+  if (search !== undefined)
+    return [
+      numbered(search.offers, page),
+      quiet("Type the number of the question that you mean, or 0 for none of them."),
+    ];
+  if (!interviewerOf(session).watchesSheet) return [];
   const floor = floorOf(session, sheet);
   const offered = offeredOptions(session, sheet);
   const { ready, canPass, canUndo } = floor;
@@ -41,14 +48,8 @@ export function floorParagraphs(session: Session, sheet: SheetView, page: Page):
   ]
     .filter(Boolean)
     .join(" ");
-  if (search === undefined) {
-    const options = offered.length > 0 ? [numbered(offered, page)] : [];
-    return [...undoing, ...options, quiet(directions)];
-  }
-  return [
-    numbered(search.offers, page),
-    quiet("Type the number of the question that you mean, or 0 for none of them."),
-  ];
+  const options = offered.length > 0 ? [numbered(offered, page)] : [];
+  return [...undoing, ...options, quiet(directions)];
 }
 
 function taskOf(session: Session, { awaited }: Floor, sheet: SheetView): string | undefined {

@@ -6,6 +6,7 @@ import {
   type Command,
   conductSession,
   idleReply,
+  interviewerOf,
   isWithheld,
   NO_ANSWER,
   readSheetFile,
@@ -141,7 +142,7 @@ function welcomeText(ctx: CliContext, open: OpenSession, isSheetShown: boolean):
     ...(isSheetShown
       ? sheetLines(ctx, open)
       : ["You get your worksheet once you have agreed on the scope."]),
-    ...(session.isReactive
+    ...(interviewerOf(session).watchesSheet
       ? [`To draw: press Ctrl-C, and continue with: kata open ${session.system.slug}/round`]
       : []),
     ...interviewerNotes(ctx, open),
@@ -157,7 +158,7 @@ function sheetLines(ctx: CliContext, { session, folder }: OpenSession): string[]
   const watching = "         Keep it open in your editor. The interviewer sees what you save.";
   return [
     `Fill in: ${pathFrom(ctx.cwd, folder.worksheet)}`,
-    ...(session.isReactive ? [watching] : []),
+    ...(interviewerOf(session).watchesSheet ? [watching] : []),
   ];
 }
 

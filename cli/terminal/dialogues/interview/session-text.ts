@@ -1,6 +1,7 @@
 import { withoutControls } from "../../../../graders/model/index.ts";
 import {
   clockText,
+  interviewerOf,
   type Session,
   type SessionEvent,
   type SessionRole,
@@ -45,7 +46,8 @@ export function openingText({ setup }: Session): string {
 }
 
 /** The schedule as it was planned: when each section begins, and when the twist comes. */
-export function scheduleText({ events, system, setup, isReactive }: Session): string {
+export function scheduleText(session: Session): string {
+  const { events, system, setup } = session;
   // The session's current plan counts saved minutes twice: where they were planned, and where they went.
   const plan = events.find((event) => event.kind === "started")?.plan ?? [];
   let from = 0;
@@ -54,26 +56,22 @@ export function scheduleText({ events, system, setup, isReactive }: Session): st
     from += minutes;
     return row;
   });
-  const at = system.twists[0]?.at;
+  const at = system.twists[0]?.at ?? 0;
+  const twist = interviewerOf(session).isTwistTimed
+    ? `  ${clockText(setup.minutes * 60_000 * at)}  a requirement changes`
+    : "  After the challenges, a requirement changes.";
   return [
     `${system.title}: ${setup.minutes} minutes, level ${setup.level}, role ${setup.role}, seed ${setup.seed}`,
     "",
     ...rows,
-    ...(at === undefined
-      ? []
-      : [
-          "",
-          isReactive
-            ? "  After the challenges, a requirement changes."
-            : `  ${clockText(setup.minutes * 60_000 * at)}  a requirement changes`,
-        ]),
+    ...(system.twists.length === 0 ? [] : ["", twist]),
   ].join("\n");
 }
 
 /** Formats an event for the candidate. Empty if there is nothing to print. */
 export function eventText(session: Session, event: SessionEvent, { width, style }: Page): string {
   // The question that follows states the twist.
-  if (event.kind === "twist" && session.isReactive) return "";
+  if (event.kind === "twist" && !interviewerOf(session).isTwistTimed) return "";
   const time = style.dim(clockText(event.at));
   const lines = speechFor(session, event).map(({ tone, label, text: said, typed = "" }) => {
     const text = withoutControls(`${said} ${typed}`.trim());

@@ -4,8 +4,10 @@ import type { Due, UntimedEvent, SessionEvent } from "../session-event.ts";
 import type { Session } from "../session.ts";
 import { withEntries } from "../sheet-entries.ts";
 import type { SheetView } from "../sheet-view.ts";
-import { nextDue, eventsFor, stamp } from "./interviewer.ts";
-import { type Command, readCommand } from "./read-command.ts";
+import { interviewerOf } from "./choose-interviewer.ts";
+import { stamp } from "./clock.ts";
+import type { Command } from "./command.ts";
+import { readCommand } from "./read-command.ts";
 
 /** An interview's clock, input and output. */
 export interface SessionPorts {
@@ -27,7 +29,7 @@ export interface SessionPorts {
 }
 
 const MAX_WAIT_MS = 60_000;
-/** How soon an interviewer who reacts notices a change on the sheet. */
+/** How soon an interviewer who watches the sheet notices a change. */
 const LOOK_EVERY_MS = 2000;
 
 /**
@@ -35,6 +37,8 @@ const LOOK_EVERY_MS = 2000;
  * not go backward when the clock does.
  */
 export async function conductSession(session: Session, ports: SessionPorts): Promise<void> {
+  const interviewer = interviewerOf(session);
+  const maxWaitMs = interviewer.watchesSheet ? LOOK_EVERY_MS : MAX_WAIT_MS;
   let elapsedMs = session.at;
   let lastNow = ports.now();
   const advance = (): number => {
@@ -57,7 +61,8 @@ export async function conductSession(session: Session, ports: SessionPorts): Pro
   const catchUp = (): Due | undefined => {
     for (const event of watchSheet(session, ports.sheet())) emit(event, elapsedMs);
     for (;;) {
-      const due = nextDue(session, ports.sheet(), elapsedMs);
+      if (session.isPaused || session.isDone) return undefined;
+      const due = earliest(interviewer.upcoming(session, ports.sheet(), elapsedMs));
       if (due === undefined || due.at > elapsedMs) return due;
       for (const event of due.events) emit(event, Math.max(session.at, due.at));
     }
@@ -66,7 +71,6 @@ export async function conductSession(session: Session, ports: SessionPorts): Pro
     advance();
     const due = catchUp();
     const waitMs = due === undefined ? Infinity : due.at - elapsedMs;
-    const maxWaitMs = session.isReactive ? LOOK_EVERY_MS : MAX_WAIT_MS;
     const line = await ports.nextLine(Math.min(maxWaitMs, Math.max(0, waitMs)));
     if (line === null) return;
     const command = typeof line === "string" ? readCommand(line, session, ports.sheet()) : line;
@@ -86,7 +90,11 @@ export async function conductSession(session: Session, ports: SessionPorts): Pro
       continue;
     }
     const before = session.events.length;
-    for (const event of eventsFor(session, command, ports.sheet(), at)) emit(event, at);
+    for (const event of interviewer.hear(session, command, ports.sheet(), at)) emit(event, at);
     if (session.events.length === before) ports.idle(command);
   }
+}
+
+function earliest(upcoming: readonly (Due | undefined)[]): Due | undefined {
+  return upcoming.filter((due) => due !== undefined).toSorted((a, b) => a.at - b.at)[0];
 }

@@ -1,15 +1,13 @@
-import { isPractice } from "../../../designs/task/key-estimates.ts";
 import { openEntry } from "../challenges/open-entry.ts";
 import { itemHint } from "../challenges/pose-entry.ts";
 import { hasHadHint } from "../posed-challenges.ts";
 import { adviceOn } from "../probes/advice.ts";
-import { estimateProbe } from "../probes/write-probe.ts";
 import type { Session } from "../session.ts";
 import type { SheetView } from "../sheet-view.ts";
 
 /** A hint at the current question, or else at the section. */
 export function hintFor(session: Session, sheet: SheetView): string {
-  const { system, section, hints, open, followUp, isReactive } = session;
+  const { system, section, hints, open, followUp } = session;
   if (open?.probe.entry !== undefined && !open.isPredicting) {
     // The second hint at a challenge is its answer.
     const hint = itemHint(openEntry(session, sheet)?.item);
@@ -18,11 +16,6 @@ export function hintFor(session: Session, sheet: SheetView): string {
   if (open !== undefined) return open.probe.hint;
   if (followUp !== undefined)
     return `Think about this: ${followUp.listenFor[followUp.hints % followUp.listenFor.length]}.`;
-  const blank = Object.entries(system.estimates).find(
-    ([id, { asked }]) => asked && !isPractice(system, id) && sheet.isBlank(id),
-  );
-  if (section.id === "estimates" && !isReactive && blank !== undefined)
-    return `${blank[1].label}. ${estimateProbe(session, blank[0]).hint}`;
   if (section.id === "highLevel" && sheet.isBlank("diagram")) return adviceOn("reading").hint;
   const watch = system.sections.find(({ id }) => id === section.id)?.watch ?? [];
   const hint = watch[hints % Math.max(1, watch.length)];

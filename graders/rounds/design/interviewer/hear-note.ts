@@ -28,7 +28,6 @@ export function* hearNote(
 ): Generator<UntimedEvent> {
   const awaited = awaitedAnswer(session);
   yield noteOf(text, tag);
-  if (!session.isReactive) return;
   const { open } = session;
   if (awaited.kind === "words" && open?.isPredicting === true)
     yield { kind: "figure", text: `Let's see. ${open.probe.figure}` };

@@ -1,4 +1,4 @@
-import type { Command } from "./read-command.ts";
+import type { Command } from "./command.ts";
 
 const IDLE_REPLIES: Readonly<Partial<Record<Command["kind"], string>>> = {
   ask: "There are no more follow-ups for this section.",

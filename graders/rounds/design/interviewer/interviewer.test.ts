@@ -17,7 +17,7 @@ import { scoreRound } from "../report/score-round.ts";
 import { roundSheet } from "../round-sheet.ts";
 import type { SessionEvent } from "../session-event.ts";
 import { Session } from "../session.ts";
-import { speechFor } from "../speech.ts";
+import { speechFor } from "./speech-for.ts";
 
 const TO_DRAWING = ["next", "next", "next", "next"].map((text): Line => [0, text]);
 const ONE_COPY = shortenerSheet({ copies: "1" });

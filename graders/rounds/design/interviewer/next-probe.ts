@@ -1,7 +1,6 @@
 import type { WorksheetReport } from "../../../designs/review/points/worksheet-report.ts";
 import { keyEstimates } from "../../../designs/task/key-estimates.ts";
 import { nextEntryProbe } from "../challenges/pose-entry.ts";
-import { seededNumber } from "../choose-follow-up.ts";
 import { completeSheet, gradeNow } from "../grade-round.ts";
 import { ownDesign } from "../own-design.ts";
 import type { UntimedEvent } from "../session-event.ts";
@@ -10,6 +9,7 @@ import type { SheetView } from "../sheet-view.ts";
 import { type Probe, asking } from "../probes/probe.ts";
 import { scaleEstimates } from "../probes/scale-estimates.ts";
 import { estimateProbe, growthProbe, twistProbe } from "../probes/write-probe.ts";
+import { chooseTwist } from "./choose-twist.ts";
 
 /** Within a factor of two, as on a whiteboard. */
 const MIN_ESTIMATE_CREDIT = 0.8;
@@ -66,18 +66,16 @@ export function unaskedSilence(session: Session, sheet: SheetView): Probe | unde
     : nextEntryProbe(session, { ...design, agenda });
 }
 
-/** A session has at most one twist, which changes the requirements. */
+/** Changes a requirement, and keeps the sheet as it was before. No events if the twist has come. */
 export function bringTwist(session: Session, sheet: SheetView): UntimedEvent[] {
-  const { system, setup, twist, isReactive } = session;
-  if (twist !== undefined || system.twists.length === 0) return [];
-  const index = seededNumber(setup.seed, "twist") % system.twists.length;
-  if (!isReactive) return [{ kind: "twist", index }];
+  const index = chooseTwist(session);
+  if (index === undefined) return [];
   // This replaces a snapshot that a crash left without its twist.
   const text = completeSheet(session, sheet.text);
   return [
     { kind: "snapshot", of: "twist", text },
     { kind: "twist", index },
-    ...scaleEstimates(session, sheet, system.twists[index]?.set ?? {}),
+    ...scaleEstimates(session, sheet, session.system.twists[index]?.set ?? {}),
   ];
 }
 

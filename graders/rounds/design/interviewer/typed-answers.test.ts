@@ -14,7 +14,7 @@ import { scoreRound } from "../report/score-round.ts";
 import { isSessionEvent } from "../session-log.ts";
 import { cellText, partText } from "../sheet-entries.ts";
 import { viewSheet } from "../sheet-view.ts";
-import { speechFor } from "../speech.ts";
+import { speechFor } from "./speech-for.ts";
 import { currentSearch } from "./ask-question.ts";
 import { conductSession } from "./conduct-session.ts";
 import { type Floor, floorOf } from "./floor.ts";

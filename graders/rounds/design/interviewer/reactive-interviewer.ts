@@ -1,0 +1,180 @@
+import { KEY_ESTIMATES } from "../../../designs/task/key-estimates.ts";
+import { undoEntries } from "../notation/place-entries.ts";
+import type { SectionId } from "../plan-sections.ts";
+import { listOf } from "../probes/spoken-words.ts";
+import { inputsOf } from "../probes/write-probe.ts";
+import { scopeRequests } from "../scope-requests.ts";
+import type { Due, UntimedEvent } from "../session-event.ts";
+import type { Session } from "../session.ts";
+import type { SheetView } from "../sheet-view.ts";
+import { awaitedAnswer } from "./awaited-answer.ts";
+import { evenlySpaced, interviewEnd, sectionEnd } from "./clock.ts";
+import type { Command } from "./command.ts";
+import { dueForProbe, lookAgain, moveOn } from "./follow-probe.ts";
+import { hintFor } from "./give-hint.ts";
+import { hearField } from "./hear-field.ts";
+import { hearChange, hearNotation, hearNote, noteOf, remark } from "./hear-note.ts";
+import { hearPick } from "./hear-pick.ts";
+import type { Interviewer } from "./interviewer.ts";
+import { followUp } from "./next-follow-up.ts";
+import { bringTwist, nextProbe, unaskedSilence } from "./next-probe.ts";
+import { hearPlainCommand, isLateNext, nextSection } from "./plain-commands.ts";
+import { readAnswer } from "./read-answer.ts";
+
+/**
+ * kata's own interviewer, which computes what the candidate's design does. The candidate leads until the
+ * deep dive. There it asks one question at a time: the challenges, the twist, and then follow-ups.
+ */
+export const REACTIVE_INTERVIEWER: Interviewer = {
+  watchesSheet: true,
+  isTwistTimed: false,
+  prompts: {
+    requirements:
+      "Say what you would cover, and ask what you need to know. I give numbers only when you ask.",
+    estimates: `I want only ${KEY_ESTIMATES} numbers, and rough ones. Ask me for what they depend on.`,
+    highLevel:
+      "Draw a first design: list the boxes, and trace each request through them. It need not be perfect.",
+    deepDive: "Now I test your design with one challenge at a time. If it breaks, change it.",
+    bottlenecks: "This is the last section for changes to your design.",
+  },
+  followUpLabel: "Interviewer:",
+  scopeText,
+  readAnswer,
+  upcoming: (session, sheet, now) => [
+    interviewEnd(session),
+    sectionEnd(session),
+    dueQuestion(session, sheet, now),
+  ],
+  *hear(session, command, sheet, at) {
+    for (const event of respond(session, command, sheet, at))
+      yield* event.kind === "done" ? finish(session, sheet) : [event];
+  },
+};
+
+/** What the interviewer says to `ready` while the section's part of the sheet is blank. */
+const BLANK_PARTS: Readonly<Partial<Record<SectionId, { part: string; text: string }>>> = {
+  dataModel: {
+    part: "dataModel",
+    text: "I see no table yet, and a pass needs them. You can still go on without them.",
+  },
+  api: {
+    part: "api",
+    text: "I see no operation yet, and a pass needs them. You can still go on without them.",
+  },
+  highLevel: {
+    part: "diagram",
+    text: "I see no request traced yet. If you work in an editor, save the file.",
+  },
+};
+
+function scopeText({ system }: Session): string {
+  const labels = scopeRequests(system).map((id) => `“${system.design?.requests[id]?.label ?? id}”`);
+  return `Our scope is ${listOf(labels)}. You may leave out everything else.`;
+}
+
+/** Questions about the candidate's own sheet come before follow-ups. */
+function dueQuestion(session: Session, sheet: SheetView, now: number): Due | undefined {
+  const { open, at, busyUntil, isTesting, isInLastSection } = session;
+  if (open !== undefined) return dueForProbe(session, open, sheet, now);
+  const probe = nextProbe(session, sheet);
+  if (probe.length > 0) return { at: Math.max(now, busyUntil), events: probe };
+  if (!isTesting)
+    return isInLastSection ? evenlySpaced(session, followUp(session, sheet)) : undefined;
+  const events = followUp(session, sheet);
+  return events.length === 0 ? undefined : { at: Math.max(at, busyUntil), events };
+}
+
+function respond(
+  session: Session,
+  command: Command,
+  sheet: SheetView,
+  at: number,
+): Iterable<UntimedEvent> {
+  const { open, isTesting, isInLastSection } = session;
+  switch (command.kind) {
+    case "note":
+      return hearNote(session, command, sheet);
+    case "change":
+      return hearChange(session, command.text, sheet);
+    case "field":
+      return hearField(session, command.text, sheet);
+    case "notation":
+      return hearNotation(session, command.text, sheet);
+    case "pick":
+      return hearPick(session, command.index, sheet);
+    case "undo":
+      return undoEntries(session, sheet.text);
+    case "ready":
+      return hearReady(session, sheet, at);
+    case "ask":
+      return open === undefined ? askNow(session, sheet) : [moveOn(session, open, sheet)];
+    case "pass":
+      return open === undefined ? passFollowUp(session, sheet) : [moveOn(session, open, sheet)];
+    case "hint":
+      return [giveHint(session, sheet)];
+    case "twist":
+      return bringTwist(session, sheet);
+    case "maybe-done":
+      return isTesting && !isInLastSection
+        ? hearReady(session, sheet, at)
+        : hearPlainCommand(session, command, at);
+    default:
+      return hearPlainCommand(session, command, at);
+  }
+}
+
+function askNow(session: Session, sheet: SheetView): UntimedEvent[] {
+  const probe = nextProbe(session, sheet);
+  return probe.length > 0 ? probe : followUp(session, sheet);
+}
+
+function passFollowUp(session: Session, sheet: SheetView): UntimedEvent[] {
+  if (session.followUp?.isAnswered !== false) return askNow(session, sheet);
+  // Outside the deep dive, the candidate goes back to their own work.
+  const next = session.isTesting ? askNow(session, sheet) : [];
+  if (next.length > 0) return next;
+  return [{ kind: "closed", outcome: "left", text: "Let's leave that open." }];
+}
+
+function giveHint(session: Session, sheet: SheetView): UntimedEvent {
+  const awaited = awaitedAnswer(session);
+  const figures = awaited.kind === "estimate" && inputsOf(session.system, awaited.id);
+  return { kind: "hint", text: hintFor(session, sheet), ...(figures && { figures }) };
+}
+
+/** While words are awaited, `ready` says that they were spoken aloud. */
+function* hearReady(session: Session, sheet: SheetView, at: number): Generator<UntimedEvent> {
+  const { open, followUp: asked, isTesting } = session;
+  const isAloud = (open ?? asked)?.isAnswered === false && awaitedAnswer(session).kind === "words";
+  if (isAloud) yield noteOf("(Answered aloud.)");
+  if (isAloud && open === undefined && !isTesting) yield remark("Thank you.");
+  else yield* goOn(session, sheet, at);
+}
+
+function goOn(session: Session, sheet: SheetView, at: number): UntimedEvent[] {
+  const { open, isTesting, plan } = session;
+  if (open !== undefined) return [lookAgain(session, open, sheet)];
+  const question = isTesting ? askNow(session, sheet) : remindOfBlankPart(session, sheet);
+  if (question.length > 0) return question;
+  // Bottlenecks only continues the deep dive, which has no question left.
+  const wrapsUp = isTesting && plan.some(({ id }) => id === "wrapUp") && !isLateNext(session, at);
+  return wrapsUp ? [{ kind: "section", id: "wrapUp" }] : nextSection(session, at);
+}
+
+/** A second `ready` goes on without tables or operations, but not without a design. */
+function remindOfBlankPart({ section, events }: Session, sheet: SheetView): UntimedEvent[] {
+  const reminder = BLANK_PARTS[section.id];
+  if (reminder === undefined || !sheet.isBlank(reminder.part)) return [];
+  const last = events.at(-1);
+  const isRepeat = last?.kind === "remark" && last.text === reminder.text;
+  return isRepeat && section.id !== "highLevel" ? [] : [remark(reminder.text)];
+}
+
+/** Silence that alone would cost the pass is asked about first, unless the candidate insists. */
+function finish(session: Session, sheet: SheetView): UntimedEvent[] {
+  const probe = session.open === undefined ? unaskedSilence(session, sheet) : undefined;
+  if (probe === undefined) return [{ kind: "done" }];
+  const warning =
+    "Before we stop: your design cannot pass while this is open. To stop anyway, end the interview again.";
+  return [remark(warning), { kind: "probe", probe }];
+}
