@@ -43,7 +43,7 @@ const TOOLS: readonly Tool[] = [
 ];
 
 const INSTRUCTIONS =
-  "kata is the user's practice for system-design interviews. You talk, and kata computes. To interview the user, call start_round. To review their design, call read_design with its worksheet. To tutor them on a coding exercise (a kata), call read_kata. Each returns the rules for that role. Quote only numbers that kata gave you, never supply an answer, and do not open kata's own files: they hold the solutions.";
+  "kata is practice for system-design interviews. To interview the user, call start_round; to review their design, read_design; to tutor them on a coding exercise (a kata), read_kata. Each returns your rules. Never supply an answer, and do not open kata's own files: they hold the solutions.";
 
 /** @param running holds the calls under way, so that the caller can wait for them before it exits */
 export function createServer(host: Host, running: Set<Promise<unknown>>): McpServer {
@@ -58,7 +58,6 @@ export function createServer(host: Host, running: Set<Promise<unknown>>): McpSer
       title,
       readOnlyHint: isReadOnly,
       destructiveHint: false,
-      idempotentHint: isReadOnly,
       openWorldHint: false,
     };
     server.registerTool(

@@ -45,7 +45,8 @@ test("a round can be held with lists as text, and names in another case", async 
 
 test("a script gets a long result whole in the first block, and can still ask for a part", async () => {
   const assistant = await Assistant.inProcess();
-  const text = await assistant.call("start_round", { system: "WhatsApp" });
+  await assistant.call("start_round", { system: "WhatsApp" });
+  const text = await assistant.call("look_up", { questions: ["notation", "attributes"] });
   expect(Buffer.byteLength(text)).toBeGreaterThan(16_000);
   expect(assistant.blocks).toEqual([text]);
   expect(text).not.toMatch(/read_block|End of the result/);
@@ -56,6 +57,8 @@ test("a client that cuts long blocks gets short ones, and can ask for each again
   const assistant = await Assistant.inProcess(() => 0, "codex-mcp-client");
   await expect(assistant.call("read_block", { block: 2 })).rejects.toThrow("Repeat the call");
   await assistant.call("start_round", { system: "WhatsApp" });
+  for (const word of ["first ", "second "]) await assistant.hear(word.repeat(1400));
+  await assistant.call("start_round");
   const { blocks } = assistant;
   expect(blocks[0]).toMatch(/has 4 blocks.*read_block[^]*at revision[^]*The problem:/);
   await assistant.hear("Hello");

@@ -9,9 +9,7 @@ export const WorksheetName = z
   .string()
   .max(100)
   .optional()
-  .describe(
-    "For a review, the design problem of the user's own worksheet, such as twitter. Leave it out in a mock interview, or to find out which they have",
-  );
+  .describe("Only for a review: the problem of the user's worksheet, such as twitter");
 
 export interface OwnWorksheet {
   readonly definition: System;

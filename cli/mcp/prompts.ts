@@ -3,6 +3,7 @@ import { z } from "zod";
 import { LEVELS } from "../../graders/rounds/index.ts";
 import type { Workspace } from "../workspace/api/workspace.ts";
 import { roleRules } from "./role-rules.ts";
+import { paragraphs } from "./tool.ts";
 
 /** The prompts that a client offers as commands. */
 export function registerPrompts(server: McpServer, { designs, katas }: Workspace): void {
@@ -22,8 +23,7 @@ export function registerPrompts(server: McpServer, { designs, katas }: Workspace
     },
     ({ level, system }) =>
       prompt(
-        `Interview me on ${system || "a problem that kata chooses"}, at ${level || "my"} level. Begin with start_round.`,
-        roleRules("interviewer"),
+        `Interview me on ${system || "a problem that kata chooses"}, at ${level || "my"} level. Begin with start_round, and follow the rules that it returns.`,
       ),
   );
   server.registerPrompt(
@@ -66,8 +66,8 @@ function argument(
   ).optional();
 }
 
-function prompt(request: string, rules: string): GetPromptResult {
+function prompt(request: string, rules?: string): GetPromptResult {
   return {
-    messages: [{ role: "user", content: { type: "text", text: `${request}\n\n${rules}` } }],
+    messages: [{ role: "user", content: { type: "text", text: paragraphs(request, rules) } }],
   };
 }

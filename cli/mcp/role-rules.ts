@@ -2,7 +2,7 @@ import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { PACKAGE_ROOT, withLf } from "../../graders/files/index.ts";
 
-/** How the assistant is to behave. A role's first tool repeats its prompt, since most users ask in their own words. */
+/** How the assistant is to behave. A role's first tool returns this, since most users ask in their own words. */
 export function roleRules(role: "interviewer" | "reviewer" | "tutor"): string {
   return withLf(
     readFileSync(join(PACKAGE_ROOT, "templates", "assistant", `${role}.md`), "utf8"),

@@ -33,8 +33,9 @@ test("each prompt works without arguments, and completes them", async () => {
   const texts = await Promise.all(
     prompts.map(async ({ name }) => JSON.stringify(await client.getPrompt({ name }))),
   );
+  expect(texts[0]).toContain("Begin with start_round");
   expect(texts.map((it) => /Your role: (\w+)/.exec(it)?.[1])).toEqual([
-    "interviewer",
+    undefined,
     "reviewer",
     "tutor",
   ]);

@@ -64,7 +64,6 @@ export type { Choice } from "./design/choice.ts";
 export { ancestorsOf, type Box, type Hop, isAwaited, stepOf } from "./design/design.ts";
 export { hasChoices, type OpenQuestion, withEdits } from "./design/open-question.ts";
 
-export { demandsOf } from "./render/demands.ts";
 export { coreOperations, operationList } from "./sheet/api/asked-operations.ts";
 export { operationText, withOperationText } from "./sheet/edit/edit-operation.ts";
 export { readSignatures } from "./sheet/api/read-signatures.ts";
@@ -297,3 +296,5 @@ export { editorSchemaFile, refreshEditorSchema } from "./authoring/scaffold/edit
 export { writeScaffold } from "./authoring/scaffold/write-scaffold.ts";
 export { countWrongFiles } from "./authoring/verify/authors-files.ts";
 export type { SystemVerification } from "./authoring/verify/verify-system.ts";
+export { capacityTable } from "./render/capacity-table.ts";
+export { providersIn } from "./task/providers.ts";

@@ -17,9 +17,17 @@ interface Arguments {
   readonly warning: string | undefined;
 }
 
+/** Limits that no ordinary call comes near. A refusal names the one that was broken. */
+const UNLISTED = ["minLength", "maxLength", "maxItems", "pattern", "additionalProperties"] as const;
+
 /** The schema that clients get. It names no dialect, since a validator refuses one that it does not know. */
 export function listedSchema({ input }: Tool): Shape & Record<string, unknown> {
-  const { $schema: _dialect, ...schema } = z.toJSONSchema(input, { io: "input" });
+  const { $schema: _dialect, ...schema } = z.toJSONSchema(input, {
+    io: "input",
+    override({ jsonSchema }) {
+      for (const keyword of UNLISTED) delete jsonSchema[keyword];
+    },
+  });
   return schema as Record<string, unknown>;
 }
 

@@ -8,7 +8,7 @@ export const GRADE_KATA = defineTool({
   name: "grade_kata",
   title: "Grade a kata",
   description:
-    "Runs the user's saved code against a kata's spec, and records the grade in their history. Returns the score and a counterexample. It takes a few seconds. Passing a level opens the next, which read_kata then shows.",
+    "Grades the user's saved code, and records the grade. Returns the score and a counterexample. After a pass, read_kata shows the next level.",
   input: z.strictObject({ kata: z.string().min(1).max(200).describe("Such as lru-cache") }),
   isReadOnly: false,
   async run({ workspace, signal, reportProgress }, { kata }) {

@@ -5,29 +5,37 @@ import {
   lookUp,
   NO_ANSWER,
   type UntimedEvent,
+  usualQuestions,
 } from "../../../graders/rounds/index.ts";
+import { referenceText } from "../reference-topics.ts";
 import { Round } from "../round.ts";
 import { defineTool, paragraphs } from "../tool.ts";
 
 const UNSURE =
   "No certain match. If one of these topics is what was asked, look it up in exactly its words. Otherwise, have the candidate state an assumption.";
+const THEIRS_TO_STATE =
+  "Do not read this list out. Ask what they would propose, and then add only what is missing.";
 
 export const LOOK_UP = defineTool({
   name: "look_up",
   title: "Look up a requirement",
   description:
-    "Answers the candidate's questions about the interview's requirements and scale. Where a topic from start_round fits, ask in exactly its words. Other questions are searched for, and get candidates if no match is clearly the best.",
+    "Answers the candidate's questions about requirements and scale. Send each as a short question, or as a topic from start_round.",
   input: z.strictObject({ questions: z.array(z.string().trim().min(1).max(300)).min(1).max(15) }),
   isReadOnly: false,
   async run(call, { questions }) {
     const round = await Round.underWay(call);
-    const known = [
-      ...clarifyingQuestions(round.session),
-      ...estimateQuestions(round.session.system),
-    ];
+    const { system, setup } = round.session;
+    const lists = usualQuestions(system).map(({ ask }) => ask);
+    const known = [...clarifyingQuestions(round.session), ...estimateQuestions(system)];
     const replies: string[] = [];
     const events: UntimedEvent[] = [];
     for (const text of questions) {
+      const reference = referenceText(text, round.sheet.text);
+      if (reference !== undefined) {
+        replies.push(`${text}\n${reference}`);
+        continue;
+      }
       const { meant, candidates } = lookUp(known, text);
       if (candidates.length > 0) {
         const list = candidates.map(({ ask, label = ask }) => `- ${label}`);
@@ -35,7 +43,8 @@ export const LOOK_UP = defineTool({
         continue;
       }
       const answer = meant?.answer ?? NO_ANSWER;
-      replies.push(`${text}\n${answer}`);
+      const isTheirsToState = setup.level !== "mid" && lists.includes(meant?.ask ?? "");
+      replies.push([text, ...(isTheirsToState ? [THEIRS_TO_STATE] : []), answer].join("\n"));
       events.push({
         kind: "question",
         text,
@@ -45,8 +54,12 @@ export const LOOK_UP = defineTool({
     }
     await round.log(events);
 
+    const isUnanswered = events.some((it) => it.kind === "question" && it.answer === NO_ANSWER);
+    const topics = system.clarifications.map(({ ask }) => ask);
     return paragraphs(
       ...replies,
+      isUnanswered &&
+        `If one of these is what was asked, look it up instead: ${topics.join(" | ")}`,
       "Pass on only what was asked, and only if the answer fits the question.",
     );
   },

@@ -7,8 +7,7 @@ const MAX_LATER_STEPS = 5;
 export const NEXT_IN_PLAN = defineTool({
   name: "next_in_plan",
   title: "See what is next in the plan",
-  description:
-    "Returns the one thing that the user should do next, and where they are in their study plan.",
+  description: "Returns the user's next step in their study plan.",
   input: z.strictObject({}),
   isReadOnly: true,
   async run({ workspace }) {

@@ -5,8 +5,7 @@ import { defineTool } from "../tool.ts";
 export const READ_BLOCK = defineTool({
   name: "read_block",
   title: "Read a part of a long result",
-  description:
-    "Returns one block, of at most 8,000 bytes, of the last long result. Call it only if that result was cut off or shortened.",
+  description: "Returns one block of the last long result. Call it only if that was cut off.",
   input: z.strictObject({ block: z.int().min(1).max(1000).describe("The first is 1") }),
   isReadOnly: true,
   run({ lastBlocks }, { block }) {

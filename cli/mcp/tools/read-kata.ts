@@ -11,13 +11,13 @@ export const READ_KATA = defineTool({
   name: "read_kata",
   title: "Read a kata",
   description:
-    "Returns your rules as a tutor, a coding exercise's statement up to the user's level, their code, and the hints that they have taken.",
+    "Returns your rules as a tutor, a coding exercise's statement, the user's code and their hints.",
   input: z.strictObject({
     kata: z
       .string()
       .max(200)
       .optional()
-      .describe("Such as lru-cache. By default, the kata that the user is working on"),
+      .describe("Such as lru-cache. By default, the one in progress"),
   }),
   isReadOnly: true,
   async run({ workspace }, { kata }) {

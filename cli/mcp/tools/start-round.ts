@@ -6,6 +6,7 @@ import { changeText, LENGTHS, LEVELS, refusal, revisionOf } from "../../../grade
 import type { Workspace } from "../../workspace/api/workspace.ts";
 import { briefing } from "../briefing.ts";
 import { designText } from "../../workspace/designs/design-text.ts";
+import { drawingGuide } from "../drawing-guide.ts";
 import { findSlug } from "../find-slug.ts";
 import { questionText } from "../question-text.ts";
 import { roleRules } from "../role-rules.ts";
@@ -16,10 +17,7 @@ import { defineTool, paragraphs } from "../tool.ts";
 
 const Input = z.strictObject({
   system: z.string().max(100).optional().describe("Such as twitter. By default, kata chooses"),
-  level: z
-    .enum(LEVELS)
-    .optional()
-    .describe("By default, the level that earlier mock interviews suggest"),
+  level: z.enum(LEVELS).optional().describe("By default, the user's own"),
   minutes: z
     .int()
     .min(Math.min(...LENGTHS))
@@ -33,11 +31,12 @@ export const START_ROUND = defineTool({
   name: "start_round",
   title: "Start or resume an interview",
   description:
-    "Starts a timed system-design interview with you as the interviewer, or resumes the interview under way. Returns your rules, the problem and the board's notation.",
+    "Starts or resumes a timed system-design interview, with you as the interviewer. Returns your rules and the problem.",
   input: Input,
   isReadOnly: false,
   async run(call, input) {
-    const round = await Round.read(call, await findOrStart(call.workspace, input));
+    const { id, isEmpty } = await findOrStart(call.workspace, input);
+    const round = await Round.read(call, id);
     const { session, sheet } = round;
     if (session.isDone)
       throw refusal(
@@ -55,30 +54,37 @@ export const START_ROUND = defineTool({
     return paragraphs(
       roleRules("interviewer"),
       // The board itself comes too late for the first block.
-      `The board is at revision ${revisionOf(sheet.text)}.`,
+      `The board is at revision ${revisionOf(sheet.text)}. The candidate can watch and edit it by running \`kata open ${session.system.slug}/round\` in their practice folder.`,
       briefing(round),
+      drawingGuide(),
       isNew ? "# The interview begins" : "# The interview resumes",
-      recentTurns(session),
-      session.change && `A requirement has changed: ${changeText(session)}`,
-      `The board, at revision ${revisionOf(sheet.text)}:`,
-      designText(session.system, sheet.text),
+      !isEmpty && progressText(round),
       blankLine(round),
       session.open && questionText(round),
-      `The candidate can watch and edit the board by running \`kata open ${session.system.slug}/round\` in ${call.workspace.name}`,
       clockLine(session),
     );
   },
 });
 
+function progressText({ session, sheet }: Round): string {
+  return paragraphs(
+    recentTurns(session),
+    session.change && `A requirement has changed: ${changeText(session)}`,
+    `The board, at revision ${revisionOf(sheet.text)}:`,
+    designText(session.system, sheet.text),
+  );
+}
+
 async function findOrStart(
   { rounds, designs }: Workspace,
   input: z.infer<typeof Input>,
-): Promise<string> {
+): Promise<{ id: string; isEmpty: boolean }> {
   const { open, suggestedLevel } = await rounds.overview();
   const systems = await designs.list();
   const named = findSlug(input.system ?? "", systems);
   if (open !== undefined) {
-    if (open.format === "design" && (named || open.task) === open.task) return open.id;
+    if (open.format === "design" && (named || open.task) === open.task)
+      return { id: open.id, isEmpty: false };
     throw refusal(
       `a ${open.format} mock interview on ${open.task} is under way`,
       `${open.format === "design" ? "To resume it, call start_round without arguments." : "The user ends it with `kata mock --done`."} Only the user can abandon it: kata mock --drop`,
@@ -90,7 +96,8 @@ async function findOrStart(
   if (!known.includes(system))
     throw refusal(`there is no design problem "${system}"`, `Use one of: ${known.join(", ")}.`);
   requireTypedSteps((await designs.open({ system, audience: "candidate" })).system);
-  return (await rounds.start({ system, level, minutes })).id;
+  const { id } = await rounds.start({ system, level, minutes });
+  return { id, isEmpty: true };
 }
 
 function requireTypedSteps({ slug, design }: System): void {

@@ -1,0 +1,47 @@
+import type { Dictation } from "../../graders/rounds/index.ts";
+import { bulletList, paragraphs } from "./tool.ts";
+
+/** It is about no problem of kata's, so it gives nothing away. */
+export const EXAMPLE_SPEECH =
+  "An API service inserts the note into Postgres, then sends it to Kafka for an indexer. Notes have an ID and a body.";
+
+export function exampleDrawing(request: string): Dictation {
+  return {
+    boxes: [
+      { name: "API", kind: "service", quote: "An API service" },
+      { name: "Postgres", kind: "sql", quote: "into Postgres" },
+      { name: "Kafka", kind: "queue", quote: "to Kafka" },
+      { name: "Indexer", kind: "worker", quote: "an indexer" },
+    ],
+    paths: [
+      {
+        request,
+        steps: [
+          "Client->>API: save a note",
+          "API->>Postgres: INSERT INTO notes",
+          "API-)Kafka: send",
+          "Kafka-)Indexer: deliver",
+        ],
+        quote: "inserts the note into Postgres, then sends it",
+      },
+    ],
+    parts: [{ part: "dataModel", text: "notes(id, body)", quote: "Notes have an ID and a body" }],
+  };
+}
+
+const RULES = [
+  "`->>` waits, and `-)` does not. The box Client exists: use it for every user's device. Leave out replies, `;` and `#`.",
+  "A step to a store is SQL, a Redis command, or `read`, `write` or `delete` with its data. Add a stated detail as a phrase: `only if status = 'free'`, `with a TTL of 5m`, `with idempotency key orderId`. kata asks for any other that matters.",
+  "Other steps: `send` to a queue, `deliver` from it, `relay` from a database's outbox or change stream, `hold` a connection, `push` to a client, `call other` for an unlisted third party (kind `external`). `write a + write b` is one transaction.",
+  "Blocks close with `end`: `opt miss`, `opt failure` (fallback, dead letters), `par`, `loop every 30s`.",
+  "Background work, such as a cleanup, a batch or a webhook, is a job. What no step or table can express goes under `decisions`.",
+];
+
+/** What it takes to draw a whole design. `look_up` has the rest. */
+export function drawingGuide(): string {
+  return paragraphs(
+    "# Drawing",
+    `For "${EXAMPLE_SPEECH}", send with \`revision\`:\n${JSON.stringify(exampleDrawing("<its ID>"))}`,
+    bulletList("Steps:", RULES),
+  );
+}

@@ -1,0 +1,66 @@
+import {
+  type AttributeName,
+  ATTRIBUTES,
+  capacityTable,
+  editionNumbered,
+  notationOf,
+  parseWorksheet,
+} from "../../graders/designs/index.ts";
+import { bulletList, paragraphs } from "./tool.ts";
+
+/** What an assistant seldom needs, and so gets only from `look_up`. */
+export const REFERENCE_TOPICS = {
+  machines: "what one machine can do",
+  limits: "each request's load and time limit, the data's sizes, regions",
+  notation: "all phrases and rules",
+  attributes: "the form `[ttl=5m]`",
+} as const;
+type Topic = keyof typeof REFERENCE_TOPICS;
+
+const FREE_VALUES: Readonly<Record<string, string>> = {
+  column: "its name",
+  param: "its name",
+  route: "by:<key>",
+};
+
+const MORE_NOTATION = [
+  "A call between servers and a reply may say anything.",
+  "A webhook is a job that begins with `Provider->>API: webhook`.",
+  "kata charges a request's step for every request, and for each of its followers or items. For a batch, a page or a checkpoint, ask how often it runs, and draw a job with `loop every`. A read or a write that the request itself needs stays in the request.",
+];
+
+const TEXTS: Readonly<Record<Topic, (sheet: string) => string>> = {
+  machines: (sheet) => capacityTable(true, editionNumbered(parseWorksheet(sheet).front?.edition)),
+  limits: (sheet) => paragraphs(sectionOf(sheet, "What it must do"), sectionOf(sheet, "Data")),
+  notation: (sheet) =>
+    paragraphs(
+      sectionOf(sheet, "Design") ??
+        notationOf(editionNumbered(parseWorksheet(sheet).front?.edition)),
+      bulletList("Also:", MORE_NOTATION),
+    ),
+  attributes: () =>
+    bulletList(
+      "Attributes follow their operation, as in `write notes [ttl=5m]`. Correct and wrong values are mixed:",
+      Object.entries(ATTRIBUTES).map(attributeLine),
+    ),
+};
+
+/** Undefined unless the words are exactly a topic's name. */
+export function referenceText(words: string, sheet: string): string | undefined {
+  const name = words.toLowerCase().replaceAll("`", "");
+  return Object.hasOwn(TEXTS, name) ? TEXTS[name as Topic](sheet) : undefined;
+}
+
+function sectionOf(sheet: string, title: string): string | undefined {
+  return new RegExp(`^## ${title}\r?\n([^]*?)^##? `, "m").exec(sheet)?.[1]?.trim();
+}
+
+function attributeLine([name, { ask, choices }]: [
+  string,
+  (typeof ATTRIBUTES)[AttributeName],
+]): string {
+  const values = Object.entries(choices).map(([value, meaning]) =>
+    /^\d/.test(value) ? "a duration such as 30s" : `${value} (${meaning})`,
+  );
+  return `${name}: ${ask} ${[...new Set(values)].concat(FREE_VALUES[name] ?? []).join(", ")}`;
+}
