@@ -22,6 +22,8 @@ type Guess = OpenDetail & Candidate;
 /** A design with the open details filled in under which nothing breaks. */
 export interface AssumedDesign extends Trial {
   readonly partitionKeys?: Choice;
+  /** The partition keys that kata took from the tables. */
+  readonly declaredKeys?: Choice;
   readonly accepted: readonly Guess[];
   /** What the plain value breaks, by the key of each detail that stays a question. */
   readonly attacks: ReadonlyMap<string, readonly Attack[]>;

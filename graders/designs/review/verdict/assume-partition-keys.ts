@@ -1,21 +1,46 @@
+import type { Choice } from "../../design/choice.ts";
+import { declaredKeys } from "../../rules/capacity/declared-keys.ts";
+import { choiceOf } from "../../rules/capacity/propose-keys.ts";
 import type { Finding } from "../../rules/check.ts";
 import type { Worksheet } from "../../sheet/document/parse-worksheet.ts";
+import { isInForce } from "../../task/editions/editions.ts";
 import type { AssumedDesign } from "./assume-details.ts";
 
-/** Answers the question about partition keys if it has only one answer, and if that answer breaks nothing. */
-export function assumePartitionKeys(
-  sheet: Worksheet,
-  assume: (sheet: Worksheet) => AssumedDesign,
-): AssumedDesign {
-  const asWritten = assume(sheet);
-  const question = asWritten.findings.find(({ rule }) => rule === "ask-partition-keys");
-  const [only, other] = question?.choices ?? [];
-  if (only === undefined || other !== undefined || sheet.design === undefined) return asWritten;
-  const boxes = sheet.design.boxes.map(
-    (it) => only.edits.find(({ line }) => line === it.line) ?? it,
+type Assume = (sheet: Worksheet) => AssumedDesign;
+
+/** Answers the question about partition keys where it has only one answer, or where the tables answer it. */
+export function assumePartitionKeys(sheet: Worksheet, assume: Assume): AssumedDesign {
+  const assumed = assumeOnlyKeys(sheet, assume);
+  const question = keyQuestionIn(assumed);
+  const { blueprint } = assumed.run.calculation;
+  if (question === undefined || !isInForce({ sinceEdition: 5 }, blueprint.edition)) return assumed;
+  const asked = blueprint.design.boxes.filter(({ line }) =>
+    question.choices?.[0]?.edits.some((it) => it.line === line),
   );
-  const keyed = assume({ ...sheet, design: { ...sheet.design, boxes } });
+  const keys = asked.flatMap((box) => declaredKeys(blueprint, box));
+  if (keys.length === 0) return assumed;
+  // The author chose these keys, so they are judged even if they break something.
+  const declared = choiceOf(keys);
+  return { ...assumeOnlyKeys(withKeys(sheet, declared), assume), declaredKeys: declared };
+}
+
+/** Takes the only answer, if it breaks nothing. */
+function assumeOnlyKeys(sheet: Worksheet, assume: Assume): AssumedDesign {
+  const asWritten = assume(sheet);
+  const [only, other] = keyQuestionIn(asWritten)?.choices ?? [];
+  if (only === undefined || other !== undefined) return asWritten;
+  const keyed = assume(withKeys(sheet, only));
   const isNewFailure = ({ isQuestion, rule, line }: Finding): boolean =>
     isQuestion !== true && !asWritten.findings.some((it) => it.rule === rule && it.line === line);
   return keyed.findings.some(isNewFailure) ? asWritten : { ...keyed, partitionKeys: only };
+}
+
+function keyQuestionIn({ findings }: AssumedDesign): Finding | undefined {
+  return findings.find(({ rule }) => rule === "ask-partition-keys");
+}
+
+function withKeys(sheet: Worksheet, { edits }: Choice): Worksheet {
+  if (sheet.design === undefined) return sheet;
+  const boxes = sheet.design.boxes.map((it) => edits.find(({ line }) => line === it.line) ?? it);
+  return { ...sheet, design: { ...sheet.design, boxes } };
 }

@@ -1,4 +1,5 @@
 import type { AssumedValue, Assumption } from "../../design/assumption.ts";
+import type { Choice } from "../../design/choice.ts";
 import type { Check, Finding } from "../../rules/check.ts";
 import type { Topic } from "../../task/topics.ts";
 import type { AssumedDesign } from "./assume-details.ts";
@@ -29,7 +30,7 @@ export function withAttacks({ attacks }: AssumedDesign, check: Check): Check {
 
 /** All that kata has read or assumed, including the plain values that break, in the order of the sheet. */
 export function listAssumptions(
-  { run, accepted, partitionKeys }: AssumedDesign,
+  { run, accepted, partitionKeys, declaredKeys }: AssumedDesign,
   checks: readonly Check[],
 ): Assumption[] {
   const { remarks, policy } = run.calculation.blueprint.design;
@@ -41,10 +42,12 @@ export function listAssumptions(
     all.set(`${line} ${params.attribute} ${params.value}`, assumption);
   };
   for (const guess of accepted) add(guess, guess.how, guess.questions[0]?.topic);
-  if (partitionKeys !== undefined) {
-    const steps = partitionKeys.edits.map(({ line }) => ({ line, part: 0 }));
-    add({ attribute: "partition", value: partitionKeys.answer, steps }, "safe", "load");
-  }
+  const addKeys = (value: string, { edits }: Choice, how: Assumption["how"]): void => {
+    const steps = edits.map(({ line }) => ({ line, part: 0 }));
+    add({ attribute: "partition", value, steps }, how, "load");
+  };
+  if (declaredKeys !== undefined) addKeys(declaredKeys.meaning, declaredKeys, "read");
+  if (partitionKeys !== undefined) addKeys(partitionKeys.answer, partitionKeys, "safe");
   for (const { faults, assumed } of checks) {
     if (assumed !== undefined) add(assumed, "plain", "failover");
     for (const { assumes } of faults) if (assumes) add(assumes, "plain", assumes.breaks.topic);

@@ -21,7 +21,7 @@ export const KEY_PROPOSAL_MESSAGES = {
 };
 
 /** The partition key of one table. */
-interface TableKey {
+export interface TableKey {
   readonly box: Box;
   readonly table: string;
   /** The task's name for the key. A column's name, such as `id`, could be read as another key. */
@@ -38,7 +38,7 @@ export function proposeKeys(blueprint: Blueprint, boxes: readonly Box[]): Findin
   const proposal = tables.flatMap((keys) => keys.slice(0, 1));
   const choices = [choiceOf(proposal, " (proposed)")];
   for (const [at, keys] of tables.entries())
-    for (const other of keys.slice(1)) choices.push(choiceOf(proposal.with(at, other), ""));
+    for (const other of keys.slice(1)) choices.push(choiceOf(proposal.with(at, other)));
   const params = { boxes: boxes.map(({ name }) => name) };
   const { line, name: box } = boxes[0];
   const mayHide = flawsAcrossShards(blueprint, boxes);
@@ -91,7 +91,8 @@ function possibleKeys(blueprint: Blueprint, box: Box, name: string): TableKey[] 
   return ranked.toSorted((a, b) => a.rank - b.rank);
 }
 
-function choiceOf(keys: readonly TableKey[], remark: string): Choice {
+/** The answer that writes these keys into their boxes' rows. */
+export function choiceOf(keys: readonly TableKey[], remark = ""): Choice {
   const clauses = (some: readonly TableKey[], name: "key" | "column"): string =>
     some.map((it) => `${it.table} by ${it[name]}`).join(", ");
   const edits = [...new Set(keys.map(({ box }) => box))].map((box) => {

@@ -1,0 +1,31 @@
+import type { Blueprint } from "../../calculate/blueprint.ts";
+import { placementOf } from "../../calculate/placement-of.ts";
+import { keyedData } from "../../calculate/shard-key.ts";
+import type { Box } from "../../design/design.ts";
+import type { WrittenEntity } from "../../design/written-entity.ts";
+import { keyColumns } from "../../sheet/tables/key-columns.ts";
+import { generalKindOf } from "../../task/capacities.ts";
+import type { TableKey } from "./propose-keys.ts";
+
+/** The partition keys that the tables of a box state. */
+export function declaredKeys(blueprint: Blueprint, box: Box): TableKey[] {
+  const keys: TableKey[] = [];
+  for (const name of keyedData(blueprint, box)) {
+    const table = blueprint.hops.find((it) => it.to === box && it.name === name)?.ownName ?? name;
+    const written = placementOf(blueprint, { name, ownName: table })?.table;
+    const columns = written === undefined ? [] : partitionColumns(written, box);
+    if (columns.length === 0) continue;
+    const known = keyColumns(blueprint.task, blueprint.design.keys.model, name);
+    const named = columns.map((own) => known.findLast((it) => it.column === own)?.key ?? own);
+    keys.push({ box, table, column: columns.join(" + "), key: named.join(" + ") });
+  }
+  return keys;
+}
+
+/** A key-value store hashes the start of its primary key. In SQL, a primary key says nothing about shards. */
+function partitionColumns({ keys }: WrittenEntity, box: Box): readonly string[] {
+  const stated = keys.find(({ kind }) => kind === "partition");
+  const primary = keys.find(({ kind }) => kind === "primary");
+  const key = stated ?? (generalKindOf(box.kind) === "kv" ? primary : undefined);
+  return key?.columns.slice(0, key.partitionLength) ?? [];
+}
