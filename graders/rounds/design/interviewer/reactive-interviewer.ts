@@ -1,9 +1,7 @@
 import { KEY_ESTIMATES } from "../../../designs/task/key-estimates.ts";
 import { undoEntries } from "../notation/place-entries.ts";
 import type { SectionId } from "../plan-sections.ts";
-import { listOf } from "../probes/spoken-words.ts";
 import { inputsOf } from "../probes/write-probe.ts";
-import { scopeRequests } from "../scope-requests.ts";
 import type { Due, UntimedEvent } from "../session-event.ts";
 import type { Session } from "../session.ts";
 import type { SheetView } from "../sheet-view.ts";
@@ -20,6 +18,7 @@ import { followUp } from "./next-follow-up.ts";
 import { bringTwist, nextProbe, unaskedSilence } from "./next-probe.ts";
 import { hearPlainCommand, isLateNext, nextSection } from "./plain-commands.ts";
 import { readAnswer } from "./read-answer.ts";
+import { scopeText } from "./scope-text.ts";
 
 /**
  * kata's own interviewer, which computes what the candidate's design does. The candidate leads until the
@@ -66,11 +65,6 @@ const BLANK_PARTS: Readonly<Partial<Record<SectionId, { part: string; text: stri
     text: "I see no request traced yet. If you work in an editor, save the file.",
   },
 };
-
-function scopeText({ system }: Session): string {
-  const labels = scopeRequests(system).map((id) => `“${system.design?.requests[id]?.label ?? id}”`);
-  return `Our scope is ${listOf(labels)}. You may leave out everything else.`;
-}
 
 /** Questions about the candidate's own sheet come before follow-ups. */
 function dueQuestion(session: Session, sheet: SheetView, now: number): Due | undefined {

@@ -26,7 +26,7 @@ export function usualQuestions({ requirements }: System): Searchable[] {
     {
       ask: "What is out of scope?",
       keywords: ["out of scope", "leave out", "skip"],
-      answer: `You may leave out everything but this:\n${features}`,
+      answer: `Any feature that is no part of these:\n${features}`,
     },
   ];
   const aboutQualities = [
