@@ -4,6 +4,7 @@ export { SYSTEMS_CHAPTER, WHOLE_SYSTEM_MINUTES } from "./coding/choose-kata.ts";
 
 export { advance } from "./design/assisted/advance.ts";
 export { assistedTime } from "./design/assisted/assisted-time.ts";
+export { assistantOpinion, type AssistantOpinion } from "./design/report/assistant-opinion.ts";
 export { checkOpinion } from "./design/assisted/check-opinion.ts";
 export {
   type ChoiceQuestion,
@@ -35,7 +36,6 @@ export {
   ratingSummary,
   RESULT_LIMITS,
 } from "./design/friend/friend-result.ts";
-export { friendPart } from "./design/friend/friend-part.ts";
 export type { GuideStep } from "./design/friend/guide-step.ts";
 export {
   interviewGuide,
@@ -115,7 +115,6 @@ export {
   type Level,
   LEVELS,
   ROLES,
-  type RubricRating,
   type SessionEvent,
   type SessionRole,
   type SessionSetup,
@@ -125,6 +124,7 @@ export {
 export {
   appendSessionEvent,
   isSessionEvent,
+  FalseClaims,
   Ratings,
   readSessionLog,
 } from "./design/session-log.ts";

@@ -33,8 +33,9 @@ export { type LessonQuestion, readLessonQuestions } from "./cards/lesson-questio
 export { readCardFile, readCards } from "./cards/read-cards.ts";
 export { appendUndo, type CardReview, readReviews } from "./cards/review-log.ts";
 
-export type { Place, Practice } from "./debrief/choose-practice.ts";
+export type { Place, Way } from "./debrief/choose-practice.ts";
 export { type Debrief, debriefOf } from "./debrief/debrief.ts";
+export { withRating } from "./debrief/rating/with-rating.ts";
 export { readResources, type Resources } from "./debrief/read-resources.ts";
 export type { Summary } from "./debrief/summaries.ts";
 

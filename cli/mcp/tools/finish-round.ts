@@ -1,6 +1,7 @@
-import { join, posix } from "node:path";
+import { posix } from "node:path";
 import { z } from "zod";
 import {
+  assistantOpinion,
   ownDesign,
   unposedEntries,
   revisionOf,
@@ -11,81 +12,88 @@ import {
   unquotedSentences,
   writtenAnswer,
 } from "../../../graders/rounds/index.ts";
-import { debriefOf } from "../../../graders/study/index.ts";
-import { debriefMarkdown } from "../../workspace/rounds/design/debrief-markdown.ts";
+import { debriefOf, withRating } from "../../../graders/study/index.ts";
+import {
+  findingsMarkdown,
+  firstScreenMarkdown,
+  workMarkdown,
+} from "../../workspace/rounds/design/debrief-markdown.ts";
 import { partsMarkdown } from "../../workspace/rounds/design/report-markdown.ts";
 import { apiLines } from "../../ui/worksheet/api-lines.ts";
 import { dataModelLines } from "../../ui/worksheet/data-model-lines.ts";
 import { headline } from "../../ui/worksheet/report-line.ts";
 import { scoreRows, verdictText } from "../../ui/worksheet/report-summary.ts";
 import { designText } from "../../workspace/designs/design-text.ts";
-import { matchName } from "../match-name.ts";
+import { isSameName } from "../match-name.ts";
 import { missingOperations, brokenRequests } from "../question-text.ts";
 import { Round } from "../round.ts";
 import { bulletList, defineTool, type Host, paragraphs } from "../tool.ts";
 
-const MAX_SENTENCES = 80;
+const MAX_SENTENCES = 5;
 
 const DEBRIEF =
-  "Now tell the candidate kata's verdict as it is, with what was missing, its one score, which is for the drawn design alone, how each challenge went, and which questions they left unanswered. Correct any false claim of theirs that went untested, labeled as your opinion. Then give your ratings, also as your opinion, kata's things to practice with their commands, and the report's path. Tell them that `kata mock --report` lets them rate their spoken answers against model answers, and do not do that for them. Add no praise to soften a poor result.";
+  "Now tell the candidate this as it is, with the same level, each thing to work on, and the report's path. Call your ratings and corrections your opinion. Add no praise to soften a poor result. `kata mock --report` lets them rate their answers against model answers: do not do that for them.";
+const ASK_FOR_CLAIMS =
+  "Send `falseClaims`: each false technical statement of the candidate, with its `quote`, a one-sentence `correction`, and `wasRetracted` if they took it back. Send [] if there was none.";
 
+/* The result that asks for these explains them, since a schema is sent before the first question. */
+const Text = z.string().trim().max(2000);
 const Rating = z.strictObject({
   row: z.string().max(100),
-  score: z
-    .int()
-    .min(1)
-    .max(4)
-    .optional()
-    .describe("Leave out score and quote only if the row never came up"),
-  quote: z
-    .string()
-    .max(500)
-    .optional()
-    .describe("At least four recorded words of the candidate that show it"),
-  reason: z
-    .string()
-    .trim()
-    .min(1)
-    .max(600)
-    .describe("One or two sentences, addressed to the candidate"),
+  score: z.int().min(1).max(4).optional(),
+  quote: Text.optional(),
+  reason: Text.optional(),
+  nextStep: Text.optional(),
+});
+const FalseClaim = z.strictObject({
+  quote: Text,
+  correction: Text.min(1),
+  wasRetracted: z.boolean().optional(),
 });
 
 export const FINISH_ROUND = defineTool({
   name: "finish_round",
   title: "Finish the interview",
   description:
-    "Ends the interview in three calls. Without arguments, it returns the board for a last check. With `revision`, it ends the interview for good, and returns kata's computed result and the rubric's rows. With `rubric`, it adds your ratings to the report as a model's opinion, which changes no score.",
+    "Call it without arguments to check the board, then with `revision` to end the interview for good, then with `rubric` and `falseClaims` for the debrief.",
   input: z.strictObject({
-    revision: z.string().max(20).optional().describe("Of the board that you have checked"),
+    revision: z.string().max(20).optional(),
     rubric: z.array(Rating).max(20).optional(),
+    falseClaims: z.array(FalseClaim).max(20).optional(),
   }),
   isReadOnly: false,
   tellsClock: true,
-  async run(call, { revision, rubric = [] }) {
-    const { rounds, name } = call.workspace;
+  async run(call, { revision, rubric = [], falseClaims }) {
+    const { rounds } = call.workspace;
     const round = await latestRound(call);
     const { session, sheet, stored } = round;
     const { id } = stored;
-    if (rubric.length === 0 && !session.isDone) {
-      if (revision !== revisionOf(sheet.text)) return lastCheck(round);
+    const hasOpinion = rubric.length > 0 || (falseClaims ?? []).length > 0;
+    // A model may fill each array with [], which then says nothing about false claims.
+    const isRating = hasOpinion || (falseClaims && assistantOpinion(session)) !== undefined;
+    if (!session.isDone) {
+      if (revision !== revisionOf(sheet.text))
+        return paragraphs(lastCheck(round), hasOpinion && "Your opinion is not recorded yet.");
       await round.log([{ kind: "snapshot", of: "final", text: sheet.text }, { kind: "done" }]);
     }
-    if (session.isDone) await rounds.finish({ id });
-    const report = `The report, with worked answers: ${join(name, posix.dirname(stored.sheetPath), "report.md")}`;
-    if (rubric.length > 0) {
-      const rows = session.system.rubric.map((row) => row.id);
-      const ratings = rubric.map((it) => ({ ...it, row: matchName(it.row, rows) }));
-      await rounds.addOpinion({ id, ratings });
-      return paragraphs(report, DEBRIEF);
-    }
-    return paragraphs(
-      "The interview has ended. Record no more turns.",
-      await resultText(call, round),
-      report,
-      session.events.some(({ kind }) => kind === "opinion") ? DEBRIEF : rubricText(session),
-    );
+    await rounds.finish({ id });
+    if (!isRating) return await resultText(call, round, []);
+    const ratings = rubric.map((it) => ({
+      ...it,
+      row: rowMeant(session, it.row),
+      reason: it.reason ?? "",
+    }));
+    const problems = await rounds.addOpinion({ id, ratings, falseClaims });
+    return await resultText(call, await Round.read(call, id), problems);
   },
 });
+
+/** A row can be named by its ID or by its label. */
+function rowMeant({ system: { rubric } }: Session, name: string): string {
+  return (
+    rubric.find(({ id, label }) => isSameName(id, name) || isSameName(label, name))?.id ?? name
+  );
+}
 
 /** The round under way, or else the last that ended. */
 async function latestRound(host: Host): Promise<Round> {
@@ -126,11 +134,48 @@ function lastCheck(round: Round): string {
   );
 }
 
-async function resultText({ workspace }: Host, { session, sheet }: Round): Promise<string> {
+/** kata's result and the request for an opinion, or the report's first screen once there is an opinion. */
+async function resultText(
+  { workspace }: Host,
+  { session, sheet, stored }: Round,
+  problems: readonly string[],
+): Promise<string> {
   const handedIn = session.snapshots.get("final") ?? sheet.text;
-  const { best } = scoreRound(session, handedIn);
   const resources = await workspace.rounds.resources({ system: session.setup.system });
-  const debrief = debriefOf(session, handedIn, resources);
+  const debrief = withRating(debriefOf(session, handedIn, resources), session);
+  const report = `The report, with worked answers: ${posix.dirname(stored.sheetPath)}/report.md`;
+  const leftOut = bulletList(
+    "Not recorded. Before the debrief, send again what you can mend:",
+    problems,
+  );
+  const opinion = assistantOpinion(session);
+  if (opinion === undefined)
+    return paragraphs(
+      "The interview has ended. Record no more turns.",
+      gradeText(session, handedIn),
+      ...workMarkdown(debrief),
+      ...findingsMarkdown(debrief),
+      ...partsMarkdown(debrief.details.filter(({ title }) => title === "What was found")),
+      report,
+      leftOut,
+      rubricText(session.system.rubric),
+      ASK_FOR_CLAIMS,
+    );
+  const unrated = session.system.rubric.filter(({ id }) =>
+    opinion.ratings.every(({ row }) => row !== id),
+  );
+  return paragraphs(
+    leftOut,
+    debrief.reached?.conversation === undefined && rubricText(unrated),
+    opinion.falseClaims === undefined && ASK_FOR_CLAIMS,
+    ...firstScreenMarkdown(debrief),
+    report,
+    DEBRIEF,
+  );
+}
+
+function gradeText(session: Session, sheet: string): string {
+  const { best } = scoreRound(session, sheet);
   const gaps = [...dataModelLines(best, "assistant"), ...apiLines(best, "assistant")].filter(
     ({ mark }) => mark === "bad" || mark === "part",
   );
@@ -144,15 +189,14 @@ async function resultText({ workspace }: Host, { session, sheet }: Round): Promi
       "Gaps in the data model and the API:",
       gaps.map((gap) => [headline(gap, "assistant"), gap.more].filter(Boolean).join("; ")),
     ),
-    ...debriefMarkdown(debrief),
-    ...partsMarkdown(debrief.details.filter(({ title }) => title === "What was found")),
   );
 }
 
-function rubricText({ system }: Session): string {
+/** Empty if there are no rows. */
+function rubricText(rows: Session["system"]["rubric"]): string {
   return bulletList(
-    "Now call finish_round with `rubric`. For each row, choose the description that fits most of the conversation. Rate what the candidate reached unaided. Confidence, fluency and jargon do not count, and a claim that kata refuted counts against them.",
-    system.rubric.map(
+    "Now call finish_round with `rubric`, before any debrief. For each row that came up, give the `score` that fits most of the conversation, a `quote` of at least four recorded words of the candidate, and one sentence each, addressed to them, as `reason` and `nextStep`. Rate what they reached unaided. Confidence, fluency and jargon do not count.",
+    rows.map(
       ({ id, anchors }) => `${id}: ${anchors.map((text, at) => `(${at + 1}) ${text}`).join(" ")}`,
     ),
   );

@@ -2,7 +2,7 @@ import { existsSync } from "node:fs";
 import { join } from "node:path";
 import { z } from "zod";
 import { Mutex } from "../../../graders/model/index.ts";
-import { LEVELS, Ratings } from "../../../graders/rounds/index.ts";
+import { FalseClaims, LEVELS, Ratings } from "../../../graders/rounds/index.ts";
 import type { RoundsApi } from "../api/rounds.ts";
 import type { ChangeWatch } from "./files/change-watch.ts";
 import { checked } from "./checked.ts";
@@ -15,6 +15,7 @@ const Entries = ById.extend({
   position: z.int().positive(),
   events: z.array(z.unknown()).max(10_000).readonly(),
 });
+const Opinion = ById.extend({ ratings: Ratings, falseClaims: FalseClaims.optional() });
 const SelfRating = ById.extend({
   question: z.string().max(10_000),
   made: z.array(z.int()).max(100).readonly(),
@@ -44,8 +45,8 @@ export function localRounds(ctx: LocalContext, changes: ChangeWatch): RoundsApi 
       exclusively(({ logEvents }) => logEvents(ctx, id, position, events)),
     ),
     finish: checked(ById, ({ id }) => exclusively(({ finishRound }) => finishRound(ctx, id))),
-    addOpinion: checked(ById.extend({ ratings: Ratings }), ({ id, ratings }) =>
-      exclusively(({ addOpinion }) => addOpinion(ctx, id, ratings)),
+    addOpinion: checked(Opinion, ({ id, ...opinion }) =>
+      exclusively(({ addOpinion }) => addOpinion(ctx, id, opinion)),
     ),
     rateAnswer: checked(SelfRating, ({ id, question, made }) =>
       exclusively(({ rateEndedRound }) => rateEndedRound(ctx, id, question, made)),

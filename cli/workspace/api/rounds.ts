@@ -1,7 +1,7 @@
 import type {
   Level,
   OpenMock,
-  RubricRating,
+  AssistantOpinion,
   SessionEvent,
   SessionSetup,
 } from "../../../graders/rounds/index.ts";
@@ -56,8 +56,8 @@ export interface RoundsApi {
   >;
   /** Scores a round whose interview has ended, and records it once. */
   readonly finish: Operation<ById, void>;
-  /** Adds an assistant's opinion to the report of a finished round, once. Each quote must be in the log. */
-  readonly addOpinion: Operation<ById & { readonly ratings: readonly RubricRating[] }, void>;
+  /** Adds an assistant's opinion to the report of a finished round. Returns what it left out, such as a quote that the log lacks. */
+  readonly addOpinion: Operation<ById & AssistantOpinion, readonly string[]>;
   /** Saves the candidate's own rating of a spoken answer, after the round. `made` has indexes of its points. */
   readonly rateAnswer: Operation<
     ById & { readonly question: string; readonly made: readonly number[] },

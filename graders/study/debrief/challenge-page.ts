@@ -1,17 +1,25 @@
+import { MAX_ON_YOUR_WORD } from "../../designs/review/challenges/challenge-checks.ts";
 import { PASS_MARK_PERCENT } from "../../designs/review/points/pass-mark.ts";
 import { pointsOf, type RoundScore } from "../../rounds/design/report/score-round.ts";
 import { challengeGuides } from "../../worksheets/challenge-guides.ts";
-import { type Results, resultsOf } from "./challenge-results.ts";
-import { type Practice, practiceFor } from "./choose-practice.ts";
+import { type ChallengeResult, type Results, resultsOf } from "./challenge-results.ts";
+import { choosePractice, type Practice, practiceFor } from "./choose-practice.ts";
 import { type ComputedLine, linesBesideChallenges } from "./computed-lines.ts";
+import { type DrawingLevel, drawingLevel } from "./drawing-level.ts";
+import { answerGaps } from "./find-gaps.ts";
 import { type LevelVerdict, levelVerdict } from "./level-verdict.ts";
 import type { Resources } from "./read-resources.ts";
 import type { Review } from "./review-round.ts";
-import { designSummary, type Summary } from "./summaries.ts";
+import { designSummary, judgeOfTalk, type Summary } from "./summaries.ts";
+import { challengeItem, practiceItem, type WorkItem } from "./work-items.ts";
 
 /** The parts of the first page that differ where the challenges decide the pass. */
 interface ChallengePage extends Results {
   readonly headline: string;
+  readonly drawing: DrawingLevel;
+  readonly reasons: readonly string[];
+  readonly ownFindings: readonly string[];
+  readonly workOn: readonly WorkItem[];
   readonly verdict: LevelVerdict;
   readonly design: Summary;
   readonly computed: readonly ComputedLine[];
@@ -23,48 +31,67 @@ export function challengePage(
   score: RoundScore,
   resources: Resources,
 ): ChallengePage {
-  const { session } = review;
-  const { system, setup } = session;
-  const { points, first, final, best } = score;
-  const results = resultsOf(session, score);
+  const { system, setup } = review.session;
+  const { points, first, best } = score;
+  const { fixedBasics, ...results } = resultsOf(review.session, score);
   const verdict = levelVerdict(setup.level, points, first && pointsOf(first), results);
-  const guides = challengeGuides(system, best);
-  const all = [...results.basics, ...results.challenges];
-  const gaps = all.filter(({ state }) => state === "failed" || state === "with-help");
-  // Where only the number of fixes missed the level, the first of them is the gap.
-  const fixed =
-    verdict.isMet || gaps.length > 0
-      ? []
-      : all.filter(({ state }) => state === "fixed").slice(0, 1);
+  const all = [...results.basics, ...results.challenges, ...fixedBasics];
+  const unsolved = all.filter(isUnsolved);
   const isCutShort =
-    !best.reached && gaps.length === 0 && all.some(({ state }) => state === "never-asked");
-  const ifNotMet = isCutShort
-    ? `The interview ended before your design could show ${setup.level} level.`
-    : `Not yet at ${setup.level} level.`;
+    !best.reached && unsolved.length === 0 && all.some(({ state }) => state === "never-asked");
+  const drawing = drawingLevel(setup.level, score, results, isCutShort);
+
+  const unverified = all.filter(({ state }) => state === "on-your-word");
+  const gaps = new Set([
+    ...unsolved,
+    ...all.filter(({ wasRaised }) => wasRaised),
+    ...(unverified.length > MAX_ON_YOUR_WORD ? unverified : []),
+  ]);
+  const guides = challengeGuides(system, best);
+  const practice: Practice[] = [];
+  const workOn: WorkItem[] = [];
+  for (const gap of gaps) {
+    const guide = guides.find(({ id }) => id === gap.id);
+    const exercise = practiceFor(gap, guide, system.slug, resources);
+    practice.push(exercise);
+    workOn.push(challengeItem(gap, exercise));
+  }
+  const forAnswer = choosePractice(answerGaps(review).slice(0, 1), system.slug, resources);
+  // A flaw that the candidate fixed by themselves explains the first design's points, but needs no practice.
+  const ownFixes = all
+    .filter(({ flaw }) => flaw !== undefined && workOn.every(({ text }) => text !== flaw))
+    .map(({ title, flaw }) => `You fixed “${title}” before kata named the flaw. ${flaw}`);
+  return {
+    headline: `${drawing.headline} ${judgeOfTalk(review)}`,
+    drawing,
+    reasons: [drawing.reason],
+    ownFindings: ownFixes,
+    workOn: [...workOn, ...forAnswer.map(practiceItem)],
+    verdict,
+    ...results,
+    design: { ...designSummary(review), text: designText(review, score, verdict) },
+    computed: linesBesideChallenges(review),
+    practice: [...practice, ...forAnswer],
+  };
+}
+
+/** Whether the candidate did not get past it without help. */
+function isUnsolved({ state, flaw }: ChallengeResult): boolean {
+  return state === "never-asked" ? flaw !== undefined : state === "failed" || state === "with-help";
+}
+
+function designText({ session }: Review, score: RoundScore, verdict: LevelVerdict): string {
+  const { points, first, final, best } = score;
+  const firstPoints = first === undefined ? points : pointsOf(first);
   const promotion = verdict.countsForPromotion
     ? "This interview counts toward the next level."
     : "Only a first design that passes counts toward the next level.";
   const sentences = [
-    best.reached
-      ? "Your design passes."
-      : `A design that does not pass stays below ${PASS_MARK_PERCENT}.`,
+    firstPoints !== points && `This is your final design. Your first one got ${firstPoints}.`,
+    !best.reached && `A design that does not pass stays below ${PASS_MARK_PERCENT}.`,
     best !== final && "This is your score before the twist, which never costs points.",
-    verdict.isMet && setup.level !== "staff" && promotion,
+    verdict.isMet && session.setup.level !== "staff" && promotion,
     session.drawings.length > 0 && "Your assistant drew the worksheet.",
   ];
-  return {
-    headline: verdict.isMet ? `Your design meets ${setup.level} level.` : ifNotMet,
-    verdict,
-    ...results,
-    design: { ...designSummary(review), text: sentences.filter((it) => it !== false).join(" ") },
-    computed: linesBesideChallenges(review),
-    practice: [...gaps, ...fixed].map((gap) =>
-      practiceFor(
-        gap,
-        guides.find(({ id }) => id === gap.id),
-        system.slug,
-        resources,
-      ),
-    ),
-  };
+  return sentences.filter((it) => it !== false).join(" ") || "Your design passes.";
 }

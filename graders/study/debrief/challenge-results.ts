@@ -3,7 +3,8 @@ import type { Basis, ChallengeVerdict } from "../../designs/review/challenges/ch
 import { messageOf } from "../../designs/review/wording/word.ts";
 import type { Lesson } from "../../designs/text/lessons.ts";
 import { posedChallenges } from "../../rounds/design/posed-challenges.ts";
-import { exchangesOf } from "../../rounds/design/report/exchanges.ts";
+import type { Probe } from "../../rounds/design/probes/probe.ts";
+import { type Exchange, exchangesOf } from "../../rounds/design/report/exchanges.ts";
 import type { RESULT_STATES } from "../../rounds/design/report/result-states.ts";
 import type { RoundScore } from "../../rounds/design/report/score-round.ts";
 import {
@@ -29,6 +30,10 @@ export interface ChallengeResult {
   readonly basis?: Basis | undefined;
   /** What keeps it from passing, or did so in the first design. */
   readonly finding: string | undefined;
+  /** What went wrong, if a version of the design has failed it. */
+  readonly flaw?: string | undefined;
+  /** Whether that flaw is fixed, but only since the interviewer asked about it. */
+  readonly wasRaised?: boolean;
   /** The check that failed, and the lesson on that failure. */
   readonly cause?:
     | { readonly check: string; readonly rule: string; readonly lesson: Lesson | undefined }
@@ -41,15 +46,20 @@ export interface Results {
   readonly basics: readonly ChallengeResult[];
 }
 
-/** The results of the design whose score counts. */
-export function resultsOf(session: Session, { first, final, best, sheets }: RoundScore): Results {
+/** The results of the design whose score counts, and the basic requirements that only an earlier design failed. */
+export function resultsOf(
+  session: Session,
+  { first, final, best, sheets }: RoundScore,
+): Results & { readonly fixedBasics: readonly ChallengeResult[] } {
   const { system, change, snapshots, isReactive } = session;
   const agenda =
     best === final
       ? agendaWithBases(system, sheets.final, final, change?.set)
       : agendaWithBases(system, snapshots.get("twist") ?? "", best);
   const firstAgenda = first === undefined ? [] : sheetAgenda(system, sheets.first ?? "", first);
-  const asked = new Set(exchangesOf(session).exchanges.map(({ probe }) => probe?.entry));
+  const { exchanges } = exchangesOf(session);
+  const asked = new Set(exchanges.map(({ probe }) => probe?.entry));
+  const raised = exchanges.flatMap(raisedProbe);
   const hinted = posedChallenges(session).flatMap(({ id, wasHelped }) => (wasHelped ? id : []));
 
   const stateOf = (now: ChallengeVerdict, before?: ChallengeVerdict): ChallengeResult["state"] => {
@@ -67,6 +77,14 @@ export function resultsOf(session: Session, { first, final, best, sheets }: Roun
     return isBlocked(now) || isOnlySaid ? "not-checked" : "failed";
   };
 
+  const pastFlawOf = (id: string): Pick<ChallengeResult, "flaw" | "wasRaised"> => {
+    const probes = raised.filter(({ entry }) => entry === id);
+    const named = probes.find(({ topic }) => topic === "weakness")?.finding;
+    const atFirst = flawOf(firstAgenda.find((it) => it.id === id));
+    const flaw = atFirst === undefined ? named : `At first: ${atFirst}`;
+    return flaw === undefined ? {} : { flaw, wasRaised: probes.length > 0 };
+  };
+
   const challenges: ChallengeResult[] = [];
   const basics: ChallengeResult[] = [];
   for (const entry of agenda) {
@@ -80,14 +98,35 @@ export function resultsOf(session: Session, { first, final, best, sheets }: Roun
       const finding = obstacle && (source === entry ? obstacle : `At first: ${obstacle}`);
       const { basis, toExplain } = challenge;
       const said = finding ?? toExplain?.ask;
-      challenges.push({ id, title, state, basis, finding: said, cause: causeOf(source) });
+      const isCleared = entry.state === "passed" || entry.state === "on-your-word";
+      const flaw = isCleared ? pastFlawOf(id) : { flaw: flawOf(entry) };
+      challenges.push({ id, title, state, basis, finding: said, ...flaw, cause: causeOf(source) });
     } else if (items.length > 0 && isOptional !== true) {
       const ifOpen = isReactive ? "never-asked" : "not-checked";
       const state = asked.has(id) || isOwnGap(session, entry) ? "failed" : ifOpen;
       basics.push({ id, title, state, finding: obstacleOf(entry), cause: causeOf(entry) });
     }
   }
-  return { challenges, basics };
+  const fixedBasics = firstAgenda.flatMap((entry): ChallengeResult | [] => {
+    const { id, title, challenge } = entry;
+    const isMet = agenda.every((it) => it.id !== id || it.items.length === 0);
+    const past = pastFlawOf(id);
+    if (challenge !== undefined || !isMet || past.flaw === undefined) return [];
+    return { id, title, state: "fixed", finding: past.flaw, ...past, cause: causeOf(entry) };
+  });
+  return { challenges, basics, fixedBasics };
+}
+
+/** The question of an exchange, if it pointed the candidate to something that their design lacked. */
+function raisedProbe({ probe, events }: Exchange): Probe[] {
+  if (probe === undefined || probe.topic === "talk" || probe.key.startsWith("twist")) return [];
+  // An assistant may draw the candidate's own idea before it gets to kata's question.
+  const kinds = new Set(events.map(({ kind }) => kind));
+  return kinds.has("drawn") && !kinds.has("turn") && !kinds.has("hint") ? [] : [probe];
+}
+
+function flawOf(entry: AgendaEntry | undefined): string | undefined {
+  return entry?.items.some(({ kind }) => kind === "failure") ? obstacleOf(entry) : undefined;
 }
 
 function causeOf(entry: AgendaEntry | undefined): ChallengeResult["cause"] {

@@ -29,7 +29,7 @@ export interface Practice {
   readonly command: string;
 }
 
-type Way = Pick<Practice, "action" | "place" | "command">;
+export type Way = Pick<Practice, "action" | "place" | "command">;
 
 /** The worst gaps, at most three, each to be practiced in another way if possible. */
 export function choosePractice(
@@ -128,7 +128,7 @@ function walkThrough(system: string): Way {
   };
 }
 
-function aloud(system: string): Way {
+export function aloud(system: string): Way {
   return {
     action: "Answer follow-ups aloud",
     place: { kind: "aloud", system },
@@ -144,7 +144,7 @@ function drills(skill: string): Way {
   };
 }
 
-function reading(lesson: NonNullable<Gap["lesson"]>): Way {
+export function reading(lesson: NonNullable<Gap["lesson"]>): Way {
   return {
     action: lesson.heading === undefined ? "Read the lesson" : `Read “${lesson.heading}”`,
     place: { kind: "lesson", ...lesson },

@@ -150,17 +150,8 @@ function ofRepair({ check, label, finding, point, foreseen }: Repair): Group["te
   };
 }
 
-function tallies({ session, score, estimated: report, predictions }: Review): ComputedLine[] {
-  const estimates = report?.estimates.rows ?? [];
-  // An estimate that carries an earlier mistake gets its points, but is still far off.
-  const isStrict = score?.isByChallenges === true;
-  const near = estimates.filter(
-    ({ id, carried }) => report !== undefined && isAboutRight(report, id) && !(isStrict && carried),
-  );
-  const tried = estimates.some(({ value }) => value !== undefined);
-  // A try that was overwritten on the worksheet is not in the log.
-  const ofFirst = isStrict ? " in your first design" : " at the first try";
-  const when = score?.first === undefined ? "" : ofFirst;
+function tallies(review: Review): ComputedLine[] {
+  const { session, predictions } = review;
   // A prediction that the candidate did not venture was asked for all the same.
   const asked = exchangesOf(session).exchanges.filter(
     ({ probe, events }) =>
@@ -168,9 +159,29 @@ function tallies({ session, score, estimated: report, predictions }: Review): Co
   );
   const right = predictions.filter(({ isRight }) => isRight);
   return [
-    ...tally("Estimates", near.length, tried ? estimates.length : 0, `about right${when}`),
+    ...estimateTally(review),
     ...tally("Predictions", right.length, Math.max(predictions.length, asked.length), "right"),
   ];
+}
+
+/** Counts what the interviewer calls about right. An estimate that was not given is not a wrong one. */
+function estimateTally({ score, estimated: report }: Review): ComputedLine[] {
+  if (score === undefined || report === undefined) return [];
+  const { rows } = report.estimates;
+  const given = rows.filter(({ value }) => value !== undefined);
+  const near = given.filter(({ id }) => isAboutRight(report, id));
+  const others = rows.filter((it) => !near.includes(it));
+  const later = others.filter(({ id }) => isAboutRight(score.best, id));
+  const blank = others.filter((it) => !given.includes(it) && !later.includes(it));
+  // A try that was overwritten on the worksheet is not in the log.
+  const ofFirst = score.isByChallenges ? " in your first design" : " at the first try";
+  const what = [
+    `about right${score.first === undefined ? "" : ofFirst}`,
+    later.length > 0 && `${later.length} more in the end`,
+    blank.length > 0 && `${blank.length} not given`,
+  ];
+  const count = given.length === 0 ? 0 : rows.length;
+  return tally("Estimates", near.length, count, what.filter(Boolean).join(", "));
 }
 
 function tally(title: string, count: number, of: number, what: string): ComputedLine[] {

@@ -1,5 +1,4 @@
 import { type DiscussionQuestion, discussionOf } from "../../rounds/design/report/discussion.ts";
-import { type Opinion, opinionsOf } from "../../rounds/design/report/opinions.ts";
 import type { ReportPart } from "../../rounds/design/report/report-part.ts";
 import { resultLook } from "../../rounds/design/report/result-states.ts";
 import { roundReport } from "../../rounds/design/report/round-report.ts";
@@ -9,31 +8,49 @@ import { challengePage } from "./challenge-page.ts";
 import type { Results } from "./challenge-results.ts";
 import { choosePractice, type Practice } from "./choose-practice.ts";
 import { type ComputedLine, computedLines, findingsPart } from "./computed-lines.ts";
-import { answerGaps, findGaps } from "./find-gaps.ts";
+import type { DrawingLevel, ReachedLevel } from "./drawing-level.ts";
+import { findGaps } from "./find-gaps.ts";
 import type { LevelVerdict } from "./level-verdict.ts";
 import { notJudged } from "./not-judged.ts";
 import type { Resources } from "./read-resources.ts";
 import { type Review, reviewRound } from "./review-round.ts";
 import { countWords, listWithin, shorten } from "./shorten.ts";
-import { conversationSummary, designSummary, headlineOf, type Summary } from "./summaries.ts";
+import {
+  conversationSummary,
+  designSummary,
+  designVerdict,
+  headlineOf,
+  type Summary,
+} from "./summaries.ts";
+import { practiceItem, type WorkItem } from "./work-items.ts";
 
-const WORDS = { question: 24, questions: 54, opinion: 20 };
-/** How many challenges a report lists for practice, if the page has room. */
-const MAX_PRACTICE = 7;
+const WORDS = { question: 24, questions: 54 };
 /** Each face adds headings, which take another 20. */
 const MAX_PAGE_WORDS = 330;
 /** How much of their usual length the lists and quotations get. A crowded page takes the first that fits. */
 const ROOMS = [1, 0.8, 0.6, 0.4];
 
-/** What an interviewer would say after a design round. All but `discussion` and `details` fit on one page. */
+/** What an interviewer would say after a design round. All but `workOn`, `discussion` and `details` fit on one page. */
 export interface Debrief extends Partial<Results> {
   readonly headline: string;
+  readonly drawing: DrawingLevel;
+  /** Only if somebody has rated the conversation. `level` is the lower of the drawing's and the conversation's. */
+  readonly reached?: {
+    readonly level: ReachedLevel | undefined;
+    readonly conversation: ReachedLevel | undefined;
+    readonly rater: "assistant" | "friend";
+  };
+  /** What the headline rests on. */
+  readonly reasons: readonly string[];
+  /** What the candidate saw in their own design before kata named it. */
+  readonly ownFindings: readonly string[];
+  readonly workOn: readonly WorkItem[];
   /** Undefined in a report from an earlier release, as are the challenges. */
   readonly verdict?: LevelVerdict;
   readonly design: Summary;
   readonly conversation: Summary;
   /** Of a person or an assistant. They change no score. */
-  readonly opinions: readonly Opinion[];
+  readonly opinions: readonly Summary[];
   readonly computed: readonly ComputedLine[];
   readonly notJudged: readonly string[];
   /** A few of them, and the number of the others. */
@@ -46,7 +63,7 @@ export interface Debrief extends Partial<Results> {
   readonly details: readonly ReportPart[];
 }
 
-/** Pure. @param sheet the last sheet, or undefined if it cannot be read */
+/** What kata itself has judged. `withRating` adds the opinion of an assistant or a friend. Pure. @param sheet the last sheet, or undefined if it cannot be read */
 export function debriefOf(
   session: Session,
   sheet: string | undefined,
@@ -59,17 +76,8 @@ export function debriefOf(
     // The list of challenges says which of them were left open, or never asked.
     const unanswered = discussion.flatMap(({ ask, isAnswered }) => (isAnswered ? [] : ask));
     const results = challengePage(review, score, resources);
-    const forAnswer = choosePractice(
-      answerGaps(review).slice(0, 1),
-      session.system.slug,
-      resources,
-    );
     const rest = { ...review, unasked: [], unanswered };
-    const page = fitted((room) => ({
-      ...firstPage(rest, resources, room),
-      ...results,
-      practice: [...results.practice.slice(0, Math.floor(room * MAX_PRACTICE)), ...forAnswer],
-    }));
+    const page = fitted((room) => ({ ...firstPage(rest, resources, room), ...results }));
     return { ...page, discussion, details: roundReport(session, score) };
   }
   const page = fitted((room) => firstPage(review, resources, room));
@@ -95,24 +103,29 @@ function firstPage(review: Review, resources: Resources, room: number): FirstPag
   const unanswered = review.unanswered
     .toSorted((a, b) => isCut(a) - isCut(b))
     .map((ask) => shorten(ask, maxWords));
+  const practice = choosePractice(findGaps(review), session.system.slug, resources);
   return {
     headline: headlineOf(review),
+    drawing: { headline: designVerdict(review) },
+    reasons: [],
+    ownFindings: [],
+    workOn: practice.map(practiceItem),
     design: designSummary(review),
     conversation: conversationSummary(review),
-    opinions: opinionsOf(session).map((it) => ({ ...it, text: shorten(it.text, WORDS.opinion) })),
+    opinions: [],
     computed: computedLines(review, room),
     notJudged: notJudged(review, room),
     unanswered: listWithin(unanswered, room * WORDS.questions),
-    practice: choosePractice(findGaps(review), session.system.slug, resources),
+    practice,
   };
 }
 
 function wordsOn(page: FirstPage): number {
-  const { verdict, basics = [], challenges = [] } = page;
-  const summaries: Summary[] = [page.design, page.conversation, ...page.opinions];
+  const { basics = [], challenges = [] } = page;
+  const summaries: Summary[] = [page.design, page.conversation];
   const texts = [
     page.headline,
-    ...(verdict ? [verdict.rule, ...verdict.missing] : []),
+    ...page.reasons,
     ...[...basics, ...challenges].flatMap((it) => [resultLook(it).label, it.title, it.finding]),
     ...summaries.flatMap(({ title, figure, text }) => [
       title,
@@ -122,7 +135,6 @@ function wordsOn(page: FirstPage): number {
     ...page.computed.flatMap(({ title, items, finding }) => [title, ...items, finding]),
     ...page.notJudged,
     ...page.unanswered,
-    ...page.practice.flatMap(({ title, why, action, command }) => [title, why, action, command]),
   ];
   return countWords(texts.join(" "));
 }

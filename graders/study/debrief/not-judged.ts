@@ -15,9 +15,9 @@ const PART_NAMES: Readonly<Record<Exclude<SlotId, "diagram">, string>> = {
 };
 
 /** What the points say nothing about. @param room from 0 to 1 */
-export function notJudged({ session, score, unasked }: Review, room: number): string[] {
+export function notJudged({ session, score, unasked, wasRated }: Review, room: number): string[] {
   const words = "Your own words: how you scoped the problem, your reasons, and all spoken answers.";
-  if (score === undefined) return [words];
+  if (score === undefined) return wasRated ? [] : [words];
   const { requests = {} } = session.system.design ?? {};
   const { design, diagram } = score.final;
   const optional = (design?.requests.sketched ?? []).map((id) =>
@@ -27,7 +27,7 @@ export function notJudged({ session, score, unasked }: Review, room: number): st
   const { size } = new Set(unasked.map(({ key }) => key));
   return [
     // The summary of the conversation says so too.
-    !score.isByChallenges && words,
+    !score.isByChallenges && !wasRated && words,
     diagram.isDrawn &&
       optional.length > 0 &&
       `${optional.length} of ${Object.keys(requests).length} requests, optional and not drawn in full: ${listWithin(optional, room * WORDS.requests).join("; ")}.`,

@@ -37,6 +37,8 @@ export interface Review {
   readonly score: RoundScore | undefined;
   readonly discussion: readonly DiscussionQuestion[];
   readonly wasAssisted: boolean;
+  /** Whether an assistant has rated the conversation. */
+  readonly wasRated: boolean;
   readonly passed: PassedTests;
   readonly repairs: readonly Repair[];
   /** The last sheet's faults, and what it leaves open, worst first. */
@@ -80,6 +82,7 @@ export function reviewRound(
     score,
     discussion,
     wasAssisted: session.events.some(({ kind }) => kind === "turn"),
+    wasRated: session.events.some(({ kind }) => kind === "opinion"),
     passed: { unaided: unaided.filter(stayedRight), led: led.filter(stayedRight) },
     repairs,
     open,

@@ -16,19 +16,24 @@ export interface Summary {
   readonly text: string;
 }
 
-/** How the design and the conversation went, in a sentence each. */
+/** How the design and the conversation went, where no challenges decide a level. */
 export function headlineOf(review: Review): string {
   const { unanswered, discussion } = review;
   const { length } = unanswered;
-  if (length > 0)
-    return `${designVerdict(review)} You left ${length} ${plural(length, "question")} unanswered.`;
   const { made, of } = tallyOf(review);
-  if (discussion.length > 0 && discussion.every((it) => it.made !== undefined))
-    return `${designVerdict(review)} By your own rating, your answers made ${made} of ${of} key points.`;
-  return `${designVerdict(review)} kata has not judged how you explained it.`;
+  const sentences = [designVerdict(review)];
+  if (length > 0) sentences.push(`You left ${length} ${plural(length, "question")} unanswered.`);
+  else if (discussion.length > 0 && discussion.every((it) => it.made !== undefined))
+    sentences.push(`By your own rating, your answers made ${made} of ${of} key points.`);
+  return [...sentences, judgeOfTalk(review)].join(" ");
 }
 
-function designVerdict({ score, repairs, open, unasked }: Review): string {
+/** The end of a headline, until an assistant or a friend rates the conversation. */
+export function judgeOfTalk(review: Review): string {
+  return `${tallyOf(review).answers > 0 ? "Only you have" : "Nobody has"} judged what you said.`;
+}
+
+export function designVerdict({ score, repairs, open, unasked }: Review): string {
   if (score === undefined) return "The worksheet could not be read, so nothing was graded.";
   const { first, final, best } = score;
   if (!best.diagram.isDrawn) return "The interview ended before you drew a request.";
@@ -96,7 +101,7 @@ export function conversationSummary(review: Review): Summary {
   if (discussion.length === 0) {
     const why =
       setup.role === "solo"
-        ? "It ended before kata asked a discussion question."
+        ? "kata asked no discussion question."
         : "A person led it, and kata did not hear it.";
     return { title, text: `${time} ${why}` };
   }
@@ -112,7 +117,7 @@ export function conversationSummary(review: Review): Summary {
   return {
     title,
     figure: { count, of: discussion.length, unit },
-    text: `kata does not judge what you said. ${text}`,
+    text: review.wasRated ? text : `kata does not judge what you said. ${text}`,
   };
 }
 

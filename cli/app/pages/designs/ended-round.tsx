@@ -1,6 +1,6 @@
 import { type ReactElement, useMemo, useState } from "react";
 import { Link } from "wouter";
-import type { Place, Practice } from "../../../../graders/study/index.ts";
+import { debriefOf, type Place, type Way, withRating } from "../../../../graders/study/index.ts";
 import { Banner } from "../../../ui/parts/banner.tsx";
 import { Button } from "../../../ui/parts/button.tsx";
 import { PageHeader } from "../../../ui/parts/page-header.tsx";
@@ -47,6 +47,16 @@ export function EndedRound({
   const { session } = useMemo(() => new LiveRound(page.system, events, () => {}), [page, events]);
   const handedIn = session.snapshots.get("final") ?? stored ?? page.markdown;
   const sheet = useSheet(handedIn);
+  const friendResult = useData(["friend result", id], ({ friend }) => friend.result({ id }));
+  const judged = useMemo(
+    () => debriefOf(session, handedIn, resources),
+    [session, handedIn, resources],
+  );
+  const debrief = withRating(judged, session, friendResult ?? undefined);
+  // It asks for the feedback above the report, and then moves below it, since the report begins with its gist.
+  const friendOpinion = session.setup.role === "friend" && (
+    <FriendOpinion id={id} session={session} result={friendResult} />
+  );
   const twisted = useMemo(() => ({ ...page, changed: session.change?.set }), [page, session]);
   const hasNewFigures = Object.keys(twisted.changed ?? {}).length > 0;
   const [isOnBoard, setOnBoard] = useState(false);
@@ -83,21 +93,20 @@ export function EndedRound({
           <p>{OUTCOMES[state]}</p>
         </Banner>
       )}
-      {session.setup.role === "friend" && <FriendOpinion id={id} session={session} />}
+      {friendResult === null && friendOpinion}
       <RoundReport
-        session={session}
-        sheet={handedIn}
-        resources={resources}
+        debrief={debrief}
         onRate={(question, made) => rating.mutateAsync({ question, made })}
-        renderLink={(practice) => <PracticeLink {...practice} />}
+        renderLink={(way) => <PracticeLink {...way} />}
       />
+      {friendResult !== null && friendOpinion}
       {state === "recorded" && <p className="soft">{OUTCOMES[state]}</p>}
     </div>
   );
 }
 
 /** Leads to one of the things that a round's report recommends. */
-function PracticeLink({ action, place }: Practice): ReactElement {
+function PracticeLink({ action, place }: Way): ReactElement {
   return <Link href={addressOf(place)}>{action}</Link>;
 }
 

@@ -1,6 +1,6 @@
 import type { ReactElement, ReactNode } from "react";
 import { resultLook } from "../../../../graders/rounds/index.ts";
-import type { Debrief, Practice, Summary } from "../../../../graders/study/index.ts";
+import type { Debrief, Summary, Way } from "../../../../graders/study/index.ts";
 import { withCode } from "../../../ui/markdown/with-code.tsx";
 import { Card } from "../../../ui/parts/card.tsx";
 
@@ -9,30 +9,39 @@ interface Props {
   /** Leads to the rating of the spoken answers. */
   readonly rateButton: ReactNode;
   /** Renders the link to a suggested exercise. If omitted, the exercise's CLI command is shown. */
-  readonly renderLink?: ((practice: Practice) => ReactNode) | undefined;
+  readonly renderLink?: ((way: Way) => ReactNode) | undefined;
 }
 
 export function FirstPage({ debrief, rateButton, renderLink }: Props): ReactElement {
   const { headline, design, conversation, opinions, computed, notJudged, unanswered } = debrief;
-  const { verdict, basics = [], challenges = [] } = debrief;
-  const practice = (
-    <>
-      {debrief.practice.length > 0 && <h2>What to practice</h2>}
-      <ol className="practice">
-        {debrief.practice.map((it) => (
-          <Card as="li" key={it.title + it.command}>
-            <h3>{it.title}</h3>
-            <p>{withCode(it.why)}</p>
-            {renderLink?.(it) ?? <span>{withCode(`${it.action}: \`${it.command}\``)}</span>}
-          </Card>
-        ))}
-      </ol>
-    </>
-  );
+  const { reasons, ownFindings, workOn, verdict, basics = [], challenges = [] } = debrief;
   return (
     <>
       <p className="headline">{headline}</p>
-      {verdict && <p>{[verdict.rule, ...verdict.missing].join(" ")}</p>}
+      {[...reasons, ...ownFindings].map((it) => (
+        <p key={it} className="reason">
+          {withCode(it)}
+        </p>
+      ))}
+      {workOn.length > 0 && (
+        <section className="work-on">
+          <h2>What to work on</h2>
+          <dl className="computed">
+            {workOn.map(({ tone, label, title, text, nextStep = "", way }) => (
+              <div key={title + label} data-tone={tone}>
+                <dt>{label}</dt>
+                <dd>
+                  <b>{title}</b> {withCode(text)}
+                  <p>
+                    {withCode(nextStep)}{" "}
+                    {way && (renderLink?.(way) ?? withCode(`${way.action}: \`${way.command}\``))}
+                  </p>
+                </dd>
+              </div>
+            ))}
+          </dl>
+        </section>
+      )}
       <div className="summaries">
         <SummaryTile summary={verdict ? { ...design, firstCount: undefined } : design} />
         <SummaryTile
@@ -53,12 +62,13 @@ export function FirstPage({ debrief, rateButton, renderLink }: Props): ReactElem
                 <dt>{resultLook(result).label}</dt>
                 <dd>
                   {title}
-                  {finding !== undefined && <p>{withCode(finding)}</p>}
+                  {finding !== undefined && workOn.every((it) => it.title !== title) && (
+                    <p>{withCode(finding)}</p>
+                  )}
                 </dd>
               </div>
             ))}
           </dl>
-          {practice}
         </section>
       )}
       <div className="findings-and-gaps">
@@ -79,7 +89,7 @@ export function FirstPage({ debrief, rateButton, renderLink }: Props): ReactElem
           </section>
         )}
         <section>
-          <h2>What kata did not judge</h2>
+          {notJudged.length > 0 && <h2>What kata did not judge</h2>}
           <Items items={notJudged} />
           {unanswered.length > 0 && (
             <>
@@ -89,7 +99,6 @@ export function FirstPage({ debrief, rateButton, renderLink }: Props): ReactElem
           )}
         </section>
       </div>
-      {!verdict && practice}
     </>
   );
 }

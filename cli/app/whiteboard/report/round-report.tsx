@@ -1,24 +1,19 @@
-import { type ReactElement, type ReactNode, useMemo, useRef, useState } from "react";
+import { type ReactElement, type ReactNode, useRef, useState } from "react";
 import { flushSync } from "react-dom";
-import type { Session } from "../../../../graders/rounds/index.ts";
-import { debriefOf, type Practice, type Resources } from "../../../../graders/study/index.ts";
+import type { Debrief, Way } from "../../../../graders/study/index.ts";
 import { Button } from "../../../ui/parts/button.tsx";
 import { FirstPage } from "./first-page.tsx";
 import { RateAnswers, type SaveRating } from "./rate-answers.tsx";
 import { ReportDetails } from "./report-details.tsx";
 
 interface Props {
-  readonly session: Session;
-  readonly sheet: string;
+  readonly debrief: Debrief;
   readonly onRate: SaveRating;
-  /** `resources` and `renderLink` are omitted on a page without a workspace. */
-  readonly resources?: Resources;
-  readonly renderLink?: (practice: Practice) => ReactNode;
+  /** Omitted on a page without a workspace. */
+  readonly renderLink?: (way: Way) => ReactNode;
 }
 
-export function RoundReport(props: Props): ReactElement {
-  const { session, sheet, resources, onRate, renderLink } = props;
-  const debrief = useMemo(() => debriefOf(session, sheet, resources), [session, sheet, resources]);
+export function RoundReport({ debrief, onRate, renderLink }: Props): ReactElement {
   const [isRating, setRating] = useState(false);
   const button = useRef<HTMLButtonElement>(null);
   const { discussion, details } = debrief;

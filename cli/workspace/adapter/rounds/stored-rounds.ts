@@ -2,6 +2,7 @@ import { basename, join } from "node:path";
 import { KataError } from "../../../../graders/model/index.ts";
 import { isEmptyRound, mocksOf, readRecords } from "../../../../graders/records/index.ts";
 import {
+  type AssistantOpinion,
   checkOpinion,
   interviewFolder,
   type InterviewFolder,
@@ -11,7 +12,6 @@ import {
   readMock,
   readSessionLog,
   readSheetFile,
-  type RubricRating,
 } from "../../../../graders/rounds/index.ts";
 import { readResources, type Resources } from "../../../../graders/study/index.ts";
 import { designResult } from "../../rounds/design/design-result.ts";
@@ -93,14 +93,16 @@ export async function finishRound(ctx: LocalContext, id: string): Promise<void> 
 export async function addOpinion(
   ctx: LocalContext,
   id: string,
-  ratings: readonly RubricRating[],
-): Promise<void> {
+  sent: AssistantOpinion,
+): Promise<readonly string[]> {
   const opened = await openSession(ctx, ctx.cwd, { resume: folderOf(ctx, id).dir });
-  checkOpinion(opened.session, ratings);
-  const opinion = { kind: "opinion", at: opened.session.at, ratings } as const;
+  const { accepted, problems } = checkOpinion(opened.session, sent);
+  if (accepted === undefined) return problems;
+  const opinion = { kind: "opinion", at: opened.session.at, ...accepted } as const;
   keepEvent(opened, opinion);
   opened.session.apply(opinion);
   await writeReport(ctx, opened);
+  return problems;
 }
 
 /** @throws KataError `bad-request` */

@@ -4,32 +4,33 @@ import { escapeMarkdown as escape } from "./report-markdown.ts";
 
 /** The first page of a round's report. */
 export function debriefMarkdown(debrief: Debrief): string[] {
-  const {
-    headline,
-    computed,
-    notJudged,
-    unanswered,
-    verdict,
-    basics = [],
-    challenges = [],
-  } = debrief;
-  const results = [...basics, ...challenges].map(({ title, finding = "", ...result }) =>
-    `**${resultLook(result).label}:** ${escape(`${title}. ${finding}`)}`.trim(),
-  );
+  return [...firstScreenMarkdown(debrief), ...findingsMarkdown(debrief)];
+}
+
+/** The level, its reasons, and what to work on. */
+export function firstScreenMarkdown(debrief: Debrief): string[] {
+  const { headline, reasons, ownFindings } = debrief;
+  return [`**${headline}**`, ...[...reasons, ...ownFindings].map(escape), ...workMarkdown(debrief)];
+}
+
+/** The rest of the first page. */
+export function findingsMarkdown(debrief: Debrief): string[] {
+  const { computed, notJudged, unanswered, workOn, basics = [], challenges = [] } = debrief;
+  const results = [...basics, ...challenges].map(({ title, finding = "", ...result }) => {
+    const isExplained = workOn.some((it) => it.title === title);
+    return `**${resultLook(result).label}:** ${escape(`${title}. ${isExplained ? "" : finding}`)}`.trim();
+  });
   const computedItems = computed.map(({ title, items, finding }) =>
     [`**${title}:** ${escape(items.join("; ")).replace(/(?<![?…])$/, ".")}`, escape(finding ?? "")]
       .join(" ")
       .trim(),
   );
   return [
-    `**${headline}**`,
-    ...(verdict === undefined ? [] : [escape([verdict.rule, ...verdict.missing].join(" "))]),
     ...resultMarkdown(debrief),
     ...section("Challenges", results),
     ...section("What kata computed", computedItems),
     ...section("What kata did not judge", notJudged.map(escape)),
     ...section("Left unanswered", unanswered.map(escape)),
-    ...practiceMarkdown(debrief),
   ];
 }
 
@@ -43,12 +44,22 @@ export function resultMarkdown({ design, conversation, opinions, verdict }: Debr
   ]);
 }
 
-export function practiceMarkdown({ practice }: Debrief): string[] {
-  const items = practice.map(
-    ({ title, why, action, command }, at) =>
-      `${at + 1}. **${escape(title)}.** ${escape(why)}  \n   ${escape(action)}: \`${command}\``,
-  );
-  return items.length === 0 ? [] : ["## What to practice", items.join("\n")];
+export function workMarkdown({ workOn }: Debrief): string[] {
+  const items = workOn.map(({ label, title, text, nextStep, way }, at) => {
+    const lines = [
+      `${at + 1}. **${escape(title)}** (${label})`,
+      escapeLine(text),
+      nextStep && escapeLine(nextStep),
+      way && `${escape(way.action)}: \`${way.command}\``,
+    ];
+    return lines.filter(Boolean).join("  \n   ");
+  });
+  return items.length === 0 ? [] : ["## What to work on", items.join("\n")];
+}
+
+/** A rater's text on a line of its own must not start a heading or a list. */
+function escapeLine(text: string): string {
+  return escape(text).replace(/^(?:\d+(?=[.)] )|(?=[#>+=~-]))/, "$&\\");
 }
 
 function summaryText({ title, figure, text }: Summary): string {

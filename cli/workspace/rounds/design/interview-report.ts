@@ -15,14 +15,12 @@ import {
 import { shellWord } from "../../../../graders/files/index.ts";
 import {
   clockText,
-  friendPart,
   type FriendResult,
   neverAsked,
-  ratingSummary,
   type Session,
   weakPoints,
 } from "../../../../graders/rounds/index.ts";
-import { type Debrief, debriefOf, type Resources } from "../../../../graders/study/index.ts";
+import { debriefOf, type Resources, withRating } from "../../../../graders/study/index.ts";
 import { worksheetText } from "../../../ui/worksheet/worksheet-text.ts";
 import { debriefMarkdown } from "./debrief-markdown.ts";
 import { folded, foldedParts } from "./report-markdown.ts";
@@ -50,7 +48,7 @@ export function interviewReport(
 ): string {
   const { setup, system } = session;
   const set = setPairs(setup.overrides);
-  const debrief = withFriendResult(debriefOf(session, sheets.after, resources), session, friend);
+  const debrief = withRating(debriefOf(session, sheets.after, resources), session, friend);
   return `${[
     `# Interview: ${system.title}`,
     ...debriefMarkdown(debrief),
@@ -63,21 +61,6 @@ export function interviewReport(
       : [`To grade it again: \`${gradeCommand(session, sheets.file)}\``]),
     folded("Rubric", [rubricForm(session)]),
   ].join("\n\n")}\n`;
-}
-
-/** The first page gets one sentence of a friend's feedback, and the details begin with all of it. */
-export function withFriendResult(
-  debrief: Debrief,
-  { system: { rubric } }: Session,
-  result: FriendResult | undefined,
-): Debrief {
-  if (result === undefined) return debrief;
-  const part = friendPart(rubric, result);
-  return {
-    ...debrief,
-    opinions: [...debrief.opinions, { title: part.title, text: ratingSummary(rubric, result) }],
-    details: [part, ...debrief.details],
-  };
 }
 
 /** A new report with the end of the stored one, from its rubric on, which somebody may have filled in. */

@@ -11,12 +11,17 @@ import {
   roundSheet,
   type SessionEvent,
 } from "../../../../graders/rounds/index.ts";
-import { type Debrief, debriefOf, readResources } from "../../../../graders/study/index.ts";
+import {
+  type Debrief,
+  debriefOf,
+  readResources,
+  withRating,
+} from "../../../../graders/study/index.ts";
 import type { CliContext } from "../../../context.ts";
 import { defaultSheet } from "../../designs/default-sheet.ts";
 import { keepNotationBeside } from "../../designs/notation-file.ts";
 import { discloseSheet } from "./disclose-sheet.ts";
-import { interviewReport, withFriendResult, withRubricOf } from "./interview-report.ts";
+import { interviewReport, withRubricOf } from "./interview-report.ts";
 import type { OpenSession } from "./open-session.ts";
 
 /** Writes a new round's blank sheet, and begins its log. @throws KataError `session-exists`, `cannot-write` */
@@ -66,5 +71,5 @@ export async function ensureReport(ctx: CliContext, open: OpenSession): Promise<
 export function readDebrief(ctx: CliContext, { session, folder }: OpenSession): Debrief {
   const resources = readResources(findWorkspace(ctx.cwd), session.setup.system);
   const debrief = debriefOf(session, readSheetFile(folder.worksheet), resources);
-  return withFriendResult(debrief, session, readFriendResult(ctx, folder.dir));
+  return withRating(debrief, session, readFriendResult(ctx, folder.dir));
 }

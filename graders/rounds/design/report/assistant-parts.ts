@@ -2,6 +2,7 @@ import { findQuote } from "../assisted/quotations.ts";
 import { drawnFrom } from "../drawn-from.ts";
 import type { Session } from "../session.ts";
 import { clockText } from "../speech.ts";
+import { assistantOpinion } from "./assistant-opinion.ts";
 import type { ReportPart } from "./report-part.ts";
 
 /* The parts that a report has only if the user's assistant led the round. */
@@ -31,18 +32,19 @@ export function sourcesPart({ drawings }: Session): ReportPart {
 
 /** Empty until the assistant has filled in the rubric. */
 export function opinionParts(session: Session): ReportPart[] {
-  const { system, setup, events } = session;
-  const opinion = events.find((event) => event.kind === "opinion");
+  const { system, setup } = session;
+  const opinion = assistantOpinion(session);
   if (opinion === undefined) return [];
   const rows = system.rubric.map(({ id, label, expect }) => {
-    const { score, quote = "", reason = "" } = opinion.ratings.find(({ row }) => row === id) ?? {};
+    const rating = opinion.ratings.find(({ row }) => row === id);
+    const { score, quote = "", reason, nextStep } = rating ?? {};
     const turn = findQuote(session, quote);
     return [
       label,
-      score === undefined ? "did not come up" : `${score} of 4`,
+      score === undefined ? "not rated" : `${score} of 4`,
       String(expect[setup.level]),
-      turn === undefined ? "" : `${clockText(turn.at)} "${oneLine(quote)}"`,
-      reason,
+      [turn && clockText(turn.at), quote && `"${oneLine(quote)}"`].filter(Boolean).join(" "),
+      [reason, nextStep && `Next step: ${nextStep}`].filter(Boolean).join("\n"),
     ];
   });
   const caution =

@@ -22,11 +22,19 @@ interface ResultLook {
 export function resultLook({
   state,
   basis,
+  flaw,
+  wasRaised,
 }: {
   readonly state: keyof typeof RESULT_STATES;
   readonly basis?: Basis | undefined;
+  readonly flaw?: string | undefined;
+  readonly wasRaised?: boolean;
 }): ResultLook {
   if (state === "with-help") return RESULT_STATES[state];
+  if (state === "never-asked" && flaw !== undefined)
+    return { label: "Fails, never asked", tone: "bad" };
+  if (wasRaised === true && state !== "on-your-word")
+    return { label: "Fixed after a question", tone: "warn" };
   if (basis === "drawn") return { label: "For you to explain", tone: undefined };
   if (basis === "assumed") return { label: "Passed on an assumption", tone: "warn" };
   return RESULT_STATES[state];

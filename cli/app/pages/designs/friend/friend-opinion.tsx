@@ -10,18 +10,18 @@ import { withCode } from "../../../../ui/markdown/with-code.tsx";
 import { Card } from "../../../../ui/parts/card.tsx";
 import { ADDRESS } from "../../../../workspace/api/addresses.ts";
 import { ButtonLink } from "../../../controls/button-link.tsx";
-import { useAction, useData } from "../../../data/use-workspace.ts";
+import { useAction } from "../../../data/use-workspace.ts";
 import { expectResult } from "../../../friend/messages/expect-message.ts";
 import { PasteBox } from "../../../friend/messages/paste-box.tsx";
 
 interface Props {
   readonly id: string;
   readonly session: Session;
+  readonly result: FriendResult | null;
 }
 
 /** The part of a report that takes the friend's result, and shows it. */
-export function FriendOpinion({ id, session: { system, setup } }: Props): ReactElement {
-  const result = useData(["friend result", id], ({ friend }) => friend.result({ id }));
+export function FriendOpinion({ id, session: { system, setup }, result }: Props): ReactElement {
   const save = useAction(async ({ friend }, text: string) =>
     friend.saveResult({ id, result: await expectResult(text, setup) }),
   );

@@ -9,8 +9,8 @@ import { renderMarkdown } from "../../../../ui/text/markdown.ts";
 import { createStyle } from "../../../../ui/text/style.ts";
 import {
   debriefMarkdown,
-  practiceMarkdown,
   resultMarkdown,
+  workMarkdown,
 } from "../../../../workspace/rounds/design/debrief-markdown.ts";
 import { openSession, type OpenSession } from "../../../../workspace/rounds/design/open-session.ts";
 import { rateAnswer } from "../../../../workspace/rounds/design/rate-answer.ts";
@@ -56,7 +56,7 @@ export async function showDebrief(ctx: CliContext, open: OpenSession): Promise<v
     const lines = readLines(process.stdin, process.stdout);
     const hasRated = await rateAnswers(ctx, open, debrief, lines).finally(() => lines.close());
     const updated = hasRated ? readDebrief(ctx, open) : undefined;
-    if (updated !== undefined) print([...resultMarkdown(updated), ...practiceMarkdown(updated)]);
+    if (updated !== undefined) print([...resultMarkdown(updated), ...workMarkdown(updated)]);
   }
   const { dir, report, worksheet } = open.folder;
   ctx.stdout.write(`Report:  ${pathFrom(ctx.cwd, report)}\n`);

@@ -1,0 +1,38 @@
+import type { System } from "../../../designs/task/system.ts";
+import type { FriendResult } from "../../../rounds/design/friend/friend-result.ts";
+import { assistantOpinion } from "../../../rounds/design/report/assistant-opinion.ts";
+import type { FalseClaim, RubricRating } from "../../../rounds/design/session-event.ts";
+import type { Session } from "../../../rounds/design/session.ts";
+
+export type RatedSkill = System["rubric"][number] & {
+  readonly score: number;
+  readonly reason: string;
+  readonly nextStep?: string | undefined;
+};
+
+/** What somebody who heard the interview thought of the conversation. */
+export interface Rating {
+  readonly rater: "assistant" | "friend";
+  /** The rows of the rubric that have a score. */
+  readonly skills: readonly RatedSkill[];
+  readonly falseClaims: readonly FalseClaim[];
+}
+
+/** Undefined if nobody has rated the conversation. */
+export function readRating(session: Session, friend?: FriendResult): Rating | undefined {
+  if (friend !== undefined) {
+    const ratings = friend.ratings.map(({ row, score, note }) => ({ row, score, reason: note }));
+    return { rater: "friend", skills: skillsOf(session, ratings), falseClaims: [] };
+  }
+  const opinion = assistantOpinion(session);
+  if (opinion === undefined) return undefined;
+  const { ratings, falseClaims = [] } = opinion;
+  return { rater: "assistant", skills: skillsOf(session, ratings), falseClaims };
+}
+
+function skillsOf({ system }: Session, ratings: readonly RubricRating[]): RatedSkill[] {
+  return system.rubric.flatMap((skill) => {
+    const { score, reason = "", nextStep } = ratings.find(({ row }) => row === skill.id) ?? {};
+    return score === undefined ? [] : { ...skill, score, reason, nextStep };
+  });
+}
