@@ -143,7 +143,7 @@ export { inferredSteps } from "./sheet/trace/calls.ts";
 export { writeToRelay } from "./sheet/trace/change-caller.ts";
 export * from "./sheet/line/index.ts";
 export * from "./sheet/build/index.ts";
-export { takeValues } from "./sheet/reader/print-step.ts";
+export { unescaped } from "./sheet/reader/unescaped.ts";
 export { type ColumnValue, UNKNOWN_VALUE } from "./task/column-values.ts";
 export { cacheReads } from "./sheet/trace/cache-reads.ts";
 export { clicksInFront } from "./sheet/trace/copy-first.ts";

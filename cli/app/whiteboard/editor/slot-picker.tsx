@@ -15,11 +15,11 @@ import {
   type StepPlace,
   type StepTarget,
   tableTargets,
+  unescaped,
   VERB_MEANINGS,
 } from "../../../../graders/designs/index.ts";
 import { Icon } from "../../controls/icon.tsx";
 import { useWhiteboard, type Whiteboard } from "../state/whiteboard.ts";
-import { unescaped } from "../text/edit-message.ts";
 import { BoxChoices } from "./box-choices.tsx";
 import { Chip, Entry, Option } from "./choices.tsx";
 import { ClauseList, ClausePicker } from "./clause-picker.tsx";

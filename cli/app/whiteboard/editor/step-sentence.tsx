@@ -6,11 +6,11 @@ import {
   type Sentence,
   type SentencePart,
   type Step,
+  unescaped,
 } from "../../../../graders/designs/index.ts";
 import { Icon } from "../../controls/icon.tsx";
 import { useWhiteboard } from "../state/whiteboard.ts";
 import { comparisonText } from "../steps/step-list.tsx";
-import { unescaped } from "../text/edit-message.ts";
 import type { OpenSlot } from "./open-slot.ts";
 
 interface Props {

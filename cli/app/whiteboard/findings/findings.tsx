@@ -1,6 +1,6 @@
 import type { ReactElement, ReactNode } from "react";
+import { unescaped } from "../../../../graders/designs/index.ts";
 import type { ReportLine } from "../../../ui/worksheet/report-line.ts";
-import { unescaped } from "../text/edit-message.ts";
 
 const MARKS = {
   good: ["✓", "correct"],

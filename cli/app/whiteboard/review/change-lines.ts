@@ -1,4 +1,8 @@
 import {
+  actionName,
+  actionText,
+  changedDetails,
+  hasNewTarget,
   isAnswerLine,
   type PartDifference,
   partDifferences,
@@ -7,11 +11,10 @@ import {
   type StepDifference,
   stepDifferences,
   type Subject,
+  unescaped,
 } from "../../../../graders/designs/index.ts";
 import { firstFieldOf } from "../state/graded-parts.ts";
 import { dialectOf } from "../text/dialect.ts";
-import { unescaped } from "../text/edit-message.ts";
-import { actionName, actionText, changedDetails, hasNewTarget } from "./action-words.ts";
 import { isOfNewTable, partText } from "./part-words.ts";
 
 export interface ChangeLine {

@@ -8,9 +8,9 @@ import {
   plainArrowsOf,
   type Step,
   takeClauses,
+  unescaped,
 } from "../../../../graders/designs/index.ts";
 import { isSameLink, type Link } from "../layout/link.ts";
-import { unescaped } from "../text/edit-message.ts";
 
 /** A step as the list and the arrows show it. */
 export interface ListedStep {

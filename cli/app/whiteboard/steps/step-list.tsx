@@ -6,11 +6,11 @@ import {
   sentenceOf,
   type Step,
   type StepPlace,
+  unescaped,
   UNKNOWN_VALUE,
 } from "../../../../graders/designs/index.ts";
 import { useWhiteboard, type Whiteboard } from "../state/whiteboard.ts";
 import { dialectOf } from "../text/dialect.ts";
-import { unescaped } from "../text/edit-message.ts";
 import { listSteps } from "./listed-steps.ts";
 import { repeatsOf } from "./repeats-of.ts";
 

@@ -1,9 +1,4 @@
-import type { ParsedMessage } from "../../../../graders/designs/index.ts";
-
-/** Decodes Mermaid's escapes for `#` and `;`. */
-export function unescaped(text: string): string {
-  return text.replace(/#(35|59);/g, (_, code: string) => String.fromCharCode(Number(code)));
-}
+import { type ParsedMessage, unescaped } from "../../../../graders/designs/index.ts";
 
 /** What a message does, without its attributes; or else its comment. */
 export function gistOf({ parts, comment }: ParsedMessage): string {

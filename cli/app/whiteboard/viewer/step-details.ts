@@ -1,12 +1,13 @@
 import {
   type Diagram,
   type Frame,
-  stepMessage,
-  type Step,
-  stepPhrase,
   spacedDuration,
+  type Step,
+  stepMessage,
+  stepPhrase,
+  unescaped,
 } from "../../../../graders/designs/index.ts";
-import { gistOf, unescaped } from "../text/edit-message.ts";
+import { gistOf } from "../text/edit-message.ts";
 
 /** All that a step says besides its two boxes and its operation, in plain words. */
 export interface StepDetails {

@@ -1,5 +1,13 @@
 /* What the editor can build, and its actions. They see the user's design, and never a solution. */
 
+export {
+  actionName,
+  actionText,
+  changedDetails,
+  type Detail,
+  hasNewTarget,
+  JOINED,
+} from "./action-words.ts";
 export { addPickedStep, type PickedStep } from "./add-step.ts";
 export {
   diagramsWriting,

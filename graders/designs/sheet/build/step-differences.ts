@@ -65,7 +65,7 @@ function diagramsIn(text: string): Diagram[] {
 }
 
 /** Replies come last, because where a reply stands shows in the steps after it. */
-function actionsIn(reader: SheetReader, text: string, diagram: Diagram): Action[] {
+export function actionsIn(reader: SheetReader, text: string, diagram: Diagram): Action[] {
   const steps = diagram.steps.toSorted((a, b) => Number(a.isReply) - Number(b.isReply));
   return steps.flatMap((at) => {
     const place = { ...reader, text, diagram, at };

@@ -1,29 +1,27 @@
 import {
   type Action,
+  actionName,
+  actionText,
+  changedDetails,
   CLAUSES,
+  type Detail,
   findBox,
+  hasNewTarget,
   hasOneOption,
-  readBoard,
-  tableTargets,
+  JOINED,
   type Level,
   type PartDifference,
   partDifferences,
   POLICY_ATTRIBUTES,
   type PolicyName,
+  readBoard,
   type RequestDifference,
   type StepDifference,
   stepDifferences,
   type Subject,
+  tableTargets,
 } from "../../../../../graders/designs/index.ts";
 import { KINDS } from "../../../whiteboard/layout/kinds.ts";
-import {
-  actionName,
-  actionText,
-  changedDetails,
-  type Detail,
-  hasNewTarget,
-  JOINED,
-} from "../../../whiteboard/review/action-words.ts";
 import {
   type ChangeGroup,
   type ChangeLine,

@@ -1,12 +1,8 @@
-import {
-  type Action,
-  attributeOf,
-  type Clause,
-  CLAUSES,
-  type StepDifference,
-  takeValues,
-} from "../../../../graders/designs/index.ts";
-import { unescaped } from "../text/edit-message.ts";
+import { attributeOf } from "../../task/further-attributes.ts";
+import { takeValues } from "../reader/print-step.ts";
+import { unescaped } from "../reader/unescaped.ts";
+import { type Clause, CLAUSES } from "./clause-table.ts";
+import type { Action, StepDifference } from "./step-differences.ts";
 
 /** One thing that a step says besides its verb and its target. */
 export interface Detail {
@@ -41,6 +37,11 @@ export function actionName(action: Action): string {
 
 function hasTable({ own }: Action): boolean {
   return ["read", "write", "delete"].includes(own?.part.verb ?? "");
+}
+
+/** A step's verb and target, and all else that it says. */
+export function actionSentence(action: Action): string {
+  return [actionText(action), ...detailsOf(action).map(({ text }) => text)].join(", ");
 }
 
 function detailsOf({ own, isJoined, place }: Action): Detail[] {
