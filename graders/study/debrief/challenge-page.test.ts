@@ -36,10 +36,10 @@ function debriefAfter(first: string, events: readonly UntimedEvent[], final: str
 
 test.each([
   ["first-design", SOUND, [POSED], SOUND, true, []],
-  ["fixed", COLLIDING, [POSED], SOUND, true, []],
+  ["fixed", COLLIDING, [POSED], SOUND, true, ["stage"]],
   ["with-help", COLLIDING, [POSED, HINT], SOUND, false, ["stage"]],
   ["failed", COLLIDING, [POSED], COLLIDING, false, ["stage"]],
-  ["never-asked", COLLIDING, [], COLLIDING, false, []],
+  ["never-asked", COLLIDING, [], COLLIDING, false, ["stage"]],
 ])(
   "the verdict and the practice after a challenge ends as %s",
   (state, first, events, final, isMet, places) => {

@@ -1,6 +1,7 @@
 import { MAX_ON_YOUR_WORD } from "../../designs/review/challenges/challenge-checks.ts";
 import { PASS_MARK_PERCENT } from "../../designs/review/points/pass-mark.ts";
 import { pointsOf, type RoundScore } from "../../rounds/design/report/score-round.ts";
+import { type WeakestResult, weakestResult } from "../../rounds/design/weakest/weakest-result.ts";
 import { challengeGuides } from "../../worksheets/challenge-guides.ts";
 import { type ChallengeResult, type Results, resultsOf } from "./challenge-results.ts";
 import { choosePractice, type Practice, practiceFor } from "./choose-practice.ts";
@@ -18,6 +19,7 @@ interface ChallengePage extends Results {
   readonly headline: string;
   readonly drawing: DrawingLevel;
   readonly reasons: readonly string[];
+  readonly weakest: WeakestResult | undefined;
   readonly ownFindings: readonly string[];
   readonly workOn: readonly WorkItem[];
   readonly verdict: LevelVerdict;
@@ -61,11 +63,13 @@ export function challengePage(
   const ownFixes = all
     .filter(({ flaw }) => flaw !== undefined && workOn.every(({ text }) => text !== flaw))
     .map(({ title, flaw }) => `You fixed “${title}” before kata named the flaw. ${flaw}`);
+  const weakest = weakestResult(review.session, score);
   return {
     headline: `${drawing.headline} ${judgeOfTalk(review)}`,
     drawing,
     reasons: [drawing.reason],
-    ownFindings: ownFixes,
+    weakest,
+    ownFindings: weakest === undefined ? ownFixes : [weakest.text, ...ownFixes],
     workOn: [...workOn, ...forAnswer.map(practiceItem)],
     verdict,
     ...results,

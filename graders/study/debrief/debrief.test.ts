@@ -30,7 +30,7 @@ describe("the conversation", () => {
   test("in edition 3, the headline counts the unanswered questions and the self-rated points", () => {
     const session = withEvents(asked("Why a cache?", "Not sure."));
     expect(debriefOf(session, SOUND_3).headline).toBe(
-      "Your first design passed. You left 1 question unanswered.",
+      "Your first design passed. You left 1 question unanswered. Nobody has judged what you said.",
     );
     session.apply(selfRating(session, "Why a cache?", [0, 1, 2]));
     expect(debriefOf(session, SOUND_3).headline).toContain("your answers made 3 of 3 key points.");

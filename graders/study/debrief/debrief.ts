@@ -4,6 +4,7 @@ import { resultLook } from "../../rounds/design/report/result-states.ts";
 import { roundReport } from "../../rounds/design/report/round-report.ts";
 import { scoreRound } from "../../rounds/design/report/score-round.ts";
 import type { Session } from "../../rounds/design/session.ts";
+import type { WeakestResult } from "../../rounds/design/weakest/weakest-result.ts";
 import { challengePage } from "./challenge-page.ts";
 import type { Results } from "./challenge-results.ts";
 import { choosePractice, type Practice } from "./choose-practice.ts";
@@ -42,7 +43,9 @@ export interface Debrief extends Partial<Results> {
   };
   /** What the headline rests on. */
   readonly reasons: readonly string[];
-  /** What the candidate saw in their own design before kata named it. */
+  /** Undefined unless the candidate was asked for their weakest box or step. */
+  readonly weakest?: WeakestResult | undefined;
+  /** How well the candidate knew their design: that pick, and the flaws that they fixed before kata named them. */
   readonly ownFindings: readonly string[];
   readonly workOn: readonly WorkItem[];
   /** Undefined in a report from an earlier release, as are the challenges. */

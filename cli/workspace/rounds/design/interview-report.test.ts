@@ -40,8 +40,11 @@ function prolong(session: Session): Session {
   return session;
 }
 
+/** Without what to work on, which is never cut. */
 function firstPageWords(report: string): number {
-  const [page = ""] = report.split("## In detail");
+  const [page = ""] = report
+    .replace(/## What to work on[^]*?(?=## Result)/, "")
+    .split("## In detail");
   return page.split(/\s+/).filter((word) => /\w/.test(word)).length;
 }
 

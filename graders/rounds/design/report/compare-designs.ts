@@ -1,3 +1,6 @@
+import { actionSentence } from "../../../designs/sheet/build/action-words.ts";
+import { actionsIn } from "../../../designs/sheet/build/step-differences.ts";
+import { parseWorksheet } from "../../../designs/sheet/document/parse-worksheet.ts";
 import { stepMessage } from "../../../designs/sheet/edit/step-message.ts";
 import { readBoard, type Step } from "../../../designs/sheet/edit/read-board.ts";
 import { statementOf } from "../../../designs/review/wording/word.ts";
@@ -5,6 +8,8 @@ import { percent } from "../../../designs/quantity/figures.ts";
 import { CAPACITIES } from "../../../designs/task/capacities.ts";
 import type { BoxVerdict } from "../../../designs/review/verdict/design-verdict.ts";
 import type { WorksheetReport } from "../../../designs/review/points/worksheet-report.ts";
+import type { System } from "../../../designs/task/system.ts";
+import { sheetSubject } from "../../../worksheets/sheet-subject.ts";
 import type { ReportPart } from "./report-part.ts";
 import { pointsOf, type RoundScore } from "./score-round.ts";
 
@@ -36,7 +41,7 @@ export function compareDesigns(score: RoundScore): ReportPart[] {
     ...table(
       "request's path",
       [sheets.first ?? "", sheets.final].map((it) =>
-        requestsOf(it, score.isByChallenges ? sheets.first : it),
+        requestsOf(score.system, it, score.isByChallenges ? (sheets.first ?? it) : it),
       ),
     ),
     ...table(
@@ -69,24 +74,31 @@ function boxText({ kind, size, use, regions = 1 }: BoxVerdict): string {
   return `${kind} ${machines}${regions > 1 ? ` in ${regions} regions` : ""}, ${percent(use)} at peak`;
 }
 
-/** The steps as they were drawn. kata's reading of them can have steps that the drawing only implies. */
-function requestsOf(sheet: string, first: string = sheet): Side {
+/** The steps as they were drawn, in the board's words. kata's reading of them can have steps that the drawing only implies. */
+function requestsOf(system: System, sheet: string, first: string): Side {
   const keyOf = ({ from, to, arrow, text, frames }: Step): string =>
     [from, to, arrow, text, frames.length].join();
   const known = readBoard(first).diagrams.flatMap(({ steps }) => steps.map(keyOf));
-  const lineOf = (step: Step, at: number): string =>
-    `${at + 1}. ${step.from} → ${step.to}: ${withoutAttributes(step)}${known.includes(keyOf(step)) ? "" : " (changed)"}`;
-  const drawn = readBoard(sheet).diagrams.filter(({ steps }) => steps.length > 0);
-  return new Map(
-    drawn.map(({ id, name, steps }) => [
-      // Two jobs with one name would share a row.
-      drawn.filter((it) => it.name === name).length === 1 ? name : id,
-      steps.map(lineOf).join("\n"),
-    ]),
-  );
+  const subject = sheetSubject(system, parseWorksheet(sheet));
+  const requests = new Map<string, string>();
+  for (const diagram of readBoard(sheet).diagrams.filter(({ steps }) => steps.length > 0)) {
+    const actions = subject
+      ? actionsIn({ subject, dialect: subject.format.dialect }, sheet, diagram)
+      : [];
+    const lines = diagram.steps.map((step, at) => {
+      const own = actions.filter((it) => it.place.at === step && it.own !== undefined);
+      const words =
+        own.map(actionSentence).join("; ") || `to ${step.to}, ${withoutAttributes(step)}`;
+      return `${at + 1}. ${step.from}: ${words}${known.includes(keyOf(step)) ? "" : " (changed)"}`;
+    });
+    const { id, name, isJob } = diagram;
+    const label = isJob ? `Background job (${name})` : (system.design?.requests[id]?.label ?? name);
+    // Two jobs with one name share a row.
+    requests.set(label, [requests.get(label) ?? [], lines].flat().join("\n"));
+  }
+  return requests;
 }
 
-/** Most attributes store an answer that the candidate picked in words. The table of tests shows their effect. */
 function withoutAttributes(step: Step): string {
   const { parts, comment } = stepMessage(step);
   return parts.map(({ words }) => words).join(" + ") || comment;

@@ -2,11 +2,13 @@ import { PASS_MARK_PERCENT } from "../../../designs/review/points/pass-mark.ts";
 import type { WorksheetReport } from "../../../designs/review/points/worksheet-report.ts";
 import { editionNumbered, isInForce } from "../../../designs/task/editions/editions.ts";
 import { CHALLENGES_DECIDE } from "../../../designs/task/editions/task-in-edition.ts";
+import type { System } from "../../../designs/task/system.ts";
 import { firstSheet } from "../first-design/first-sheet.ts";
 import { completeSheet, gradeNow, gradeSheet } from "../grade-round.ts";
 import type { Session } from "../session.ts";
 
 export interface RoundScore {
+  readonly system: System;
   /** Out of 100. */
   readonly points: number;
   /** The design before any question could lead to a repair; undefined for a scripted interview. */
@@ -34,7 +36,15 @@ export function scoreRound(session: Session, sheet: string): RoundScore {
   const isByChallenges =
     best.design !== null &&
     (wasPosed || isInForce(CHALLENGES_DECIDE, editionNumbered(best.edition)));
-  return { points: pointsOf(best), first, final, best, isByChallenges, sheets };
+  return {
+    system: session.system,
+    points: pointsOf(best),
+    first,
+    final,
+    best,
+    isByChallenges,
+    sheets,
+  };
 }
 
 /** Whether a round ended in the first third of its time, without a pass. */

@@ -1,0 +1,62 @@
+import { expect, test } from "vitest";
+import { itemsOf, withEvents } from "../../fixtures/logged-round.ts";
+import { SHORTENER, shortenerSheet } from "../../fixtures/round-sheets.ts";
+import { newSession } from "../../fixtures/typed-session.ts";
+import type { UntimedEvent } from "../../rounds/design/session-event.ts";
+import { debriefOf } from "./debrief.ts";
+
+const SOUND = shortenerSheet();
+const ONE_COPY = shortenerSheet({ copies: "1" });
+
+function posed(topic: "weakness" | "talk"): UntimedEvent {
+  const words = { ask: "?", boxes: [], hint: "", worked: "Keep copies." };
+  return {
+    kind: "probe",
+    probe: { key: "entry.machineDies", entry: "machineDies", topic, ...words },
+  };
+}
+
+function debriefAfter(first: string, ...events: UntimedEvent[]) {
+  const session = newSession({ level: "staff" }, SHORTENER);
+  return debriefOf(
+    withEvents([{ kind: "snapshot", of: "first", text: first }, ...events], session),
+    SOUND,
+  );
+}
+
+test("a flaw that was fixed after a question is to work on, and explains the missed level", () => {
+  const { headline, design, workOn } = debriefAfter(ONE_COPY, posed("weakness"));
+  expect(headline).toBe(
+    "Your drawing meets senior level, not yet staff. Nobody has judged what you said.",
+  );
+  expect(design.text).toContain(
+    `This is your final design. Your first one got ${design.firstCount}.`,
+  );
+  expect(workOn).toMatchObject([
+    { label: "Fixed after a question", text: expect.stringMatching(/^At first: .*MySQL/) },
+  ]);
+});
+
+test("a flaw that the candidate picked and fixed by themselves is told, but not to practice", () => {
+  const { ownFindings, workOn, practice } = debriefAfter(
+    ONE_COPY,
+    { kind: "weakest", box: "MySQL" },
+    posed("talk"),
+  );
+  expect(ownFindings.join("\n")).toMatch(/^You picked MySQL.*did fail.*\nYou fixed .*MySQL/);
+  expect([workOn, practice]).toEqual([[], []]);
+});
+
+test("a challenge that was skipped passes, and is not unanswered", () => {
+  const skipped = { kind: "closed", outcome: "skipped", text: "", quote: "three copies" } as const;
+  const { challenges, unanswered, workOn } = debriefAfter(SOUND, posed("talk"), skipped);
+  expect(challenges?.find(({ id }) => id === "machineDies")?.state).toBe("first-design");
+  expect([unanswered, workOn]).toEqual([[], []]);
+});
+
+test("an estimate that was not given, or right at the second try, is counted as that", () => {
+  const blank = SOUND.replace(/(?<=\| storage \|[^|]*\|)[^|]*/, " ");
+  expect(itemsOf(debriefAfter(blank), "Estimates")).toEqual([
+    "2 of 3 about right in your first design, 1 more in the end",
+  ]);
+});
