@@ -91,9 +91,10 @@ function designText({ session }: Review, score: RoundScore, verdict: LevelVerdic
     ? "This interview counts toward the next level."
     : "Only a first design that passes counts toward the next level.";
   const sentences = [
-    firstPoints !== points && `This is your final design. Your first one got ${firstPoints}.`,
-    !best.reached && `A design that does not pass stays below ${PASS_MARK_PERCENT}.`,
     best !== final && "This is your score before the twist, which never costs points.",
+    best === final && firstPoints !== points && "This is your final design.",
+    firstPoints !== points && `Your first design got ${firstPoints}.`,
+    !best.reached && `A design that does not pass stays below ${PASS_MARK_PERCENT}.`,
     verdict.isMet && session.setup.level !== "staff" && promotion,
     session.drawings.length > 0 && "Your assistant drew the worksheet.",
   ];

@@ -20,7 +20,7 @@ export interface DrawingLevel {
 /** @param isCutShort whether the design lacks a pass only because of questions that were never asked */
 export function drawingLevel(
   held: Level,
-  { points, first }: RoundScore,
+  { points, first, final, best }: RoundScore,
   results: Results,
   isCutShort: boolean,
 ): DrawingLevel & { readonly reason: string } {
@@ -28,10 +28,11 @@ export function drawingLevel(
   const verdicts = LEVELS.map((it) => levelVerdict(it, points, firstPoints, results));
   const level = verdicts.findLast(({ isMet }) => isMet)?.level ?? "below mid";
   const missed = verdicts.slice(0, LEVELS.indexOf(held) + 1).find(({ isMet }) => !isMet);
+  const last = best === final ? "final design" : "design before the twist";
   const scores =
     firstPoints === undefined || firstPoints === points
       ? `Your design ${outcomeOf(points)}.`
-      : `Your first design ${outcomeOf(firstPoints)}, and your final design ${outcomeOf(points)}.`;
+      : `Your first design ${outcomeOf(firstPoints)}, and your ${last} ${outcomeOf(points)}.`;
   if (missed === undefined) {
     const drawing = points < PASS_MARK_PERCENT ? "first drawing" : "drawing";
     return { level, headline: `Your ${drawing} meets ${held} level.`, reason: scores };

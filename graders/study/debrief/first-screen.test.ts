@@ -30,7 +30,7 @@ test("a flaw that was fixed after a question is to work on, and explains the mis
     "Your drawing meets senior level, not yet staff. Nobody has judged what you said.",
   );
   expect(design.text).toContain(
-    `This is your final design. Your first one got ${design.firstCount}.`,
+    `This is your final design. Your first design got ${design.firstCount}.`,
   );
   expect(workOn).toMatchObject([
     { label: "Fixed after a question", text: expect.stringMatching(/^At first: .*MySQL/) },
@@ -54,9 +54,9 @@ test("a challenge that was skipped passes, and is not unanswered", () => {
   expect([unanswered, workOn]).toEqual([[], []]);
 });
 
-test("an estimate that was not given, or right at the second try, is counted as that", () => {
-  const blank = SOUND.replace(/(?<=\| storage \|[^|]*\|)[^|]*/, " ");
-  expect(itemsOf(debriefAfter(blank), "Estimates")).toEqual([
+test("an estimate that was right only at the second try is counted as that", () => {
+  const tooLow = SOUND.replace("6 TB", "6 GB");
+  expect(itemsOf(debriefAfter(tooLow), "Estimates")).toEqual([
     "2 of 3 about right in your first design, 1 more in the end",
   ]);
 });

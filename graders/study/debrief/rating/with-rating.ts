@@ -25,6 +25,8 @@ export function withRating(debrief: Debrief, session: Session, friend?: FriendRe
   const { rater } = rating;
   const conversation = conversationLevel(rating, setup.level, system.rubric.length);
   const level = lowerOf(drawing.level, conversation.level);
+  // A passing first design meets the rule of every level, which alone is no evidence of a higher one.
+  const highestShown = REACHED_LEVELS.findLast((it) => it === level || it === setup.level);
   const skills = skillItems(rating, setup.level, system.slug);
   const opinion = {
     title: `Your ${rater}'s opinion`,
@@ -44,7 +46,7 @@ export function withRating(debrief: Debrief, session: Session, friend?: FriendRe
     reasons: [
       ...(drawing.reason === undefined
         ? []
-        : [reasonText("drawing", drawing.level, drawing.reason)]),
+        : [reasonText("drawing", lowerOf(drawing.level, highestShown), drawing.reason)]),
       reasonText("conversation", conversation.level, conversation.reason) +
         (level === undefined ? "" : ` ${RULE}`),
     ],
