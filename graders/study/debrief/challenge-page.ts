@@ -61,7 +61,9 @@ export function challengePage(
   const forAnswer = choosePractice(answerGaps(review).slice(0, 1), system.slug, resources);
   // A flaw that the candidate fixed by themselves explains the first design's points, but needs no practice.
   const ownFixes = all
-    .filter(({ flaw }) => flaw !== undefined && workOn.every(({ text }) => text !== flaw))
+    .filter(
+      ({ flaw, wasRaised }) => wasRaised === false && workOn.every(({ text }) => text !== flaw),
+    )
     .map(({ title, flaw }) => `You fixed “${title}” before kata named the flaw. ${flaw}`);
   const weakest = weakestResult(review.session, score);
   return {

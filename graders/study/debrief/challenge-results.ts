@@ -32,8 +32,10 @@ export interface ChallengeResult {
   readonly finding: string | undefined;
   /** What went wrong, if a version of the design has failed it. */
   readonly flaw?: string | undefined;
-  /** Whether that flaw is fixed, but only since the interviewer asked about it. */
+  /** If that flaw is fixed: whether the interviewer had to ask about it first. */
   readonly wasRaised?: boolean;
+  /** Whether it counts as failed only because its question was left open. */
+  readonly isOpen?: boolean;
   /** The check that failed, and the lesson on that failure. */
   readonly cause?:
     | { readonly check: string; readonly rule: string; readonly lesson: Lesson | undefined }
@@ -99,7 +101,8 @@ export function resultsOf(
       const { basis, toExplain } = challenge;
       const said = finding ?? toExplain?.ask;
       const isCleared = entry.state === "passed" || entry.state === "on-your-word";
-      const flaw = isCleared ? pastFlawOf(id) : { flaw: flawOf(entry) };
+      const isOpen = state === "failed" && challenge.state !== "failed";
+      const flaw = isCleared ? pastFlawOf(id) : { flaw: flawOf(entry), isOpen };
       challenges.push({ id, title, state, basis, finding: said, ...flaw, cause: causeOf(source) });
     } else if (items.length > 0 && isOptional !== true) {
       const ifOpen = isReactive ? "never-asked" : "not-checked";

@@ -24,13 +24,16 @@ export function resultLook({
   basis,
   flaw,
   wasRaised,
+  isOpen,
 }: {
   readonly state: keyof typeof RESULT_STATES;
   readonly basis?: Basis | undefined;
   readonly flaw?: string | undefined;
   readonly wasRaised?: boolean;
+  readonly isOpen?: boolean;
 }): ResultLook {
   if (state === "with-help") return RESULT_STATES[state];
+  if (isOpen === true) return { label: "Left open", tone: "bad" };
   if (state === "never-asked" && flaw !== undefined)
     return { label: "Fails, never asked", tone: "bad" };
   if (wasRaised === true && state !== "on-your-word")

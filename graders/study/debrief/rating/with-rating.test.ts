@@ -69,5 +69,5 @@ test("a friend's best ratings do not lift a design that fails", () => {
   const judged = debriefOf(session, shortenerSheet({ copies: "1" }));
   const { reached, workOn } = withRating(judged, session, friend);
   expect(reached).toEqual({ level: "below mid", conversation: "staff", rater: "friend" });
-  expect(workOn.map(({ kind }) => kind)).toEqual(["practice", "challenge"]);
+  expect(workOn.map(({ kind }) => kind)).toEqual(["challenge", "practice"]);
 });

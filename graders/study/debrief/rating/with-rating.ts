@@ -50,7 +50,7 @@ export function withRating(debrief: Debrief, session: Session, friend?: FriendRe
       reasonText("conversation", conversation.level, conversation.reason) +
         (level === undefined ? "" : ` ${RULE}`),
     ],
-    workOn: [...falseClaimItems(rating), ...skills, ...adviceItems(friend), ...debrief.workOn],
+    workOn: [...falseClaimItems(rating), ...debrief.workOn, ...skills, ...adviceItems(friend)],
     opinions: [opinion],
     practice: [...skills.flatMap(asPractice), ...debrief.practice],
     details: [...(friend ? [friendPart(system.rubric, friend)] : []), ...debrief.details],
