@@ -36,6 +36,8 @@ export interface ChallengeResult {
   readonly wasRaised?: boolean;
   /** Whether it counts as failed only because its question was left open. */
   readonly isOpen?: boolean;
+  /** Whether the final design passes it, although the design whose score counts does not. */
+  readonly isFixedLate?: boolean;
   /** The check that failed, and the lesson on that failure. */
   readonly cause?:
     | { readonly check: string; readonly rule: string; readonly lesson: Lesson | undefined }
@@ -101,8 +103,10 @@ export function resultsOf(
       const { basis, toExplain } = challenge;
       const said = finding ?? toExplain?.ask;
       const isCleared = entry.state === "passed" || entry.state === "on-your-word";
+      const isFixedLate =
+        final.design?.challenges?.some((it) => it.id === id && it.state === "passed") === true;
       const isOpen = state === "failed" && challenge.state !== "failed";
-      const flaw = isCleared ? pastFlawOf(id) : { flaw: flawOf(entry), isOpen };
+      const flaw = isCleared ? pastFlawOf(id) : { flaw: flawOf(entry), isOpen, isFixedLate };
       challenges.push({ id, title, state, basis, finding: said, ...flaw, cause: causeOf(source) });
     } else if (items.length > 0 && isOptional !== true) {
       const ifOpen = isReactive ? "never-asked" : "not-checked";

@@ -31,7 +31,7 @@ export function drawingLevel(
   const last = best === final ? "final design" : "design before the twist";
   const scores =
     firstPoints === undefined || firstPoints === points
-      ? `Your design ${outcomeOf(points)}.`
+      ? `Your ${best === final ? "design" : last} ${outcomeOf(points)}.`
       : `Your first design ${outcomeOf(firstPoints)}, and your ${last} ${outcomeOf(points)}.`;
   if (missed === undefined) {
     const drawing = points < PASS_MARK_PERCENT ? "first drawing" : "drawing";

@@ -1,7 +1,11 @@
 import { expect, test } from "vitest";
+import { loadSystem } from "../../designs/authoring/open/load-system.ts";
+import { PACKAGE_ROOT } from "../../files/package-root.ts";
+import { sheetWith } from "../../fixtures/played-round.ts";
 import { itemsOf, withEvents } from "../../fixtures/logged-round.ts";
 import { SHORTENER, shortenerSheet } from "../../fixtures/round-sheets.ts";
 import { newSession } from "../../fixtures/typed-session.ts";
+import { gradeSheet } from "../../rounds/design/grade-round.ts";
 import type { UntimedEvent } from "../../rounds/design/session-event.ts";
 import { debriefOf } from "./debrief.ts";
 
@@ -59,4 +63,32 @@ test("an estimate that was right only at the second try is counted as that", () 
   expect(itemsOf(debriefAfter(tooLow), "Estimates")).toEqual([
     "2 of 3 about right in your first design, 1 more in the end",
   ]);
+});
+
+test("an estimate that follows from an earlier one is about right, as the interviewer said", () => {
+  const uber = loadSystem(PACKAGE_ROOT, "uber");
+  const sheet = sheetWith(uber, "answer.md")
+    .replace("| 116/s", "| 200/s")
+    .replace("| 139 K", "| 240 K");
+  const session = newSession({}, uber);
+  expect(gradeSheet(session, sheet).estimates.rows.some(({ carried }) => carried)).toBe(true);
+  expect(itemsOf(debriefOf(session, sheet), "Estimates")).toEqual([
+    "4 of 4 about right in your first design",
+  ]);
+});
+
+test("a challenge that passes in the end is not called failed, even if the score from before the twist counts", () => {
+  const system = {
+    ...SHORTENER,
+    twists: [{ ...SHORTENER.twists[0]!, set: { peakFactor: "1000" } }],
+  };
+  const session = withEvents(
+    [
+      { kind: "snapshot", of: "twist", text: ONE_COPY },
+      { kind: "twist", index: 0 },
+    ],
+    newSession({ role: "friend" }, system),
+  );
+  const { workOn } = debriefOf(session, SOUND.replace("mode=insert", "mode=overwrite"));
+  expect(workOn.map(({ label }) => label)).toEqual(["Passed only after the twist"]);
 });

@@ -25,14 +25,17 @@ export function resultLook({
   flaw,
   wasRaised,
   isOpen,
+  isFixedLate,
 }: {
   readonly state: keyof typeof RESULT_STATES;
   readonly basis?: Basis | undefined;
   readonly flaw?: string | undefined;
   readonly wasRaised?: boolean;
   readonly isOpen?: boolean;
+  readonly isFixedLate?: boolean;
 }): ResultLook {
   if (state === "with-help") return RESULT_STATES[state];
+  if (isFixedLate === true) return { label: "Passed only after the twist", tone: "warn" };
   if (isOpen === true) return { label: "Left open", tone: "bad" };
   if (state === "never-asked" && flaw !== undefined)
     return { label: "Fails, never asked", tone: "bad" };
