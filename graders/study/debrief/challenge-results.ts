@@ -104,7 +104,7 @@ export function resultsOf(
       const said = finding ?? toExplain?.ask;
       const isCleared = entry.state === "passed" || entry.state === "on-your-word";
       const isFixedLate =
-        final.design?.challenges?.some((it) => it.id === id && it.state === "passed") === true;
+        final.design?.challenges.some((it) => it.id === id && it.state === "passed") === true;
       const isOpen = state === "failed" && challenge.state !== "failed";
       const flaw = isCleared ? pastFlawOf(id) : { flaw: flawOf(entry), isOpen, isFixedLate };
       challenges.push({ id, title, state, basis, finding: said, ...flaw, cause: causeOf(source) });

@@ -78,17 +78,14 @@ test("an estimate that follows from an earlier one is about right, as the interv
 });
 
 test("a challenge that passes in the end is not called failed, even if the score from before the twist counts", () => {
-  const system = {
-    ...SHORTENER,
-    twists: [{ ...SHORTENER.twists[0]!, set: { peakFactor: "1000" } }],
-  };
   const session = withEvents(
     [
       { kind: "snapshot", of: "twist", text: ONE_COPY },
       { kind: "twist", index: 0 },
     ],
-    newSession({ role: "friend" }, system),
+    newSession({ role: "friend" }, SHORTENER),
   );
-  const { workOn } = debriefOf(session, SOUND.replace("mode=insert", "mode=overwrite"));
+  const worse = shortenerSheet({ hasEstimates: false }).replace("mode=insert", "mode=overwrite");
+  const { workOn } = debriefOf(session, worse);
   expect(workOn.map(({ label }) => label)).toEqual(["Passed only after the twist"]);
 });

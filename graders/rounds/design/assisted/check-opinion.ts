@@ -1,4 +1,4 @@
-import { type AssistantOpinion, assistantOpinion } from "../report/assistant-opinion.ts";
+import { type AssistantOpinion, assistantOpinion } from "./assistant-opinion.ts";
 import type { FalseClaim, RubricRating } from "../session-event.ts";
 import type { Session } from "../session.ts";
 import { findQuote, wordsOf } from "./quotations.ts";

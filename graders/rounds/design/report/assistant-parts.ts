@@ -2,7 +2,7 @@ import { findQuote } from "../assisted/quotations.ts";
 import { drawnFrom } from "../drawn-from.ts";
 import type { Session } from "../session.ts";
 import { clockText } from "../speech.ts";
-import { assistantOpinion } from "./assistant-opinion.ts";
+import { assistantOpinion } from "../assisted/assistant-opinion.ts";
 import type { ReportPart } from "./report-part.ts";
 
 /* The parts that a report has only if the user's assistant led the round. */

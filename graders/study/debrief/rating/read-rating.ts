@@ -1,6 +1,6 @@
 import type { System } from "../../../designs/task/system.ts";
 import type { FriendResult } from "../../../rounds/design/friend/friend-result.ts";
-import { assistantOpinion } from "../../../rounds/design/report/assistant-opinion.ts";
+import { assistantOpinion } from "../../../rounds/design/assisted/assistant-opinion.ts";
 import type { FalseClaim, RubricRating } from "../../../rounds/design/session-event.ts";
 import type { Session } from "../../../rounds/design/session.ts";
 
