@@ -1,6 +1,5 @@
-import { type ReactElement, use, useMemo, useState } from "react";
+import { type ReactElement, use, useState } from "react";
 import type { Session } from "../../../graders/rounds/index.ts";
-import { debriefOf } from "../../../graders/study/index.ts";
 import { Button } from "../../ui/parts/button.tsx";
 import { ConfirmButton } from "../controls/confirm-button.tsx";
 import { download } from "../controls/download.ts";
@@ -29,10 +28,6 @@ function EndedRound({
   close,
 }: Pick<KeptRound, "rate" | "close"> & { readonly session: Session }): ReactElement {
   const [isSaved, setSaved] = useState(false);
-  const debrief = useMemo(
-    () => debriefOf(session, session.snapshots.get("final") ?? ""),
-    [session],
-  );
   const name = `${session.setup.system}-round-${session.setup.seed}.jsonl`;
   const save = (): void => {
     download(
@@ -65,7 +60,7 @@ function EndedRound({
       <p className="soft">
         To put it into your history: <code>kata mock --resume {name}</code>
       </p>
-      <RoundReport debrief={debrief} onRate={rate} />
+      <RoundReport session={session} sheet={session.snapshots.get("final") ?? ""} onRate={rate} />
     </>
   );
 }

@@ -35,7 +35,7 @@ beforeAll(async () => {
   ];
   writeFileSync(join(dir, "round.jsonl"), events.map((it) => JSON.stringify(it)).join("\n"));
   expect((await kata("mock", "--resume", "round.jsonl")).stdout).toContain(
-    "Fixed in the interview",
+    "Fixed after a question",
   );
   sheet = `mocks/${readdirSync(join(dir, "mocks"))[0]}/worksheet.md`;
 });

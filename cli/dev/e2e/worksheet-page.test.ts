@@ -140,7 +140,7 @@ describe("a worksheet's page", IN_BROWSER, () => {
     await expectText(card).toContain("Passed");
     await board.button("End").click();
     await board.button("End the interview").click();
-    await expectText(page.locator(".round-report")).toContain("Fixed in the interview");
+    await expectText(page.locator(".round-report")).toContain("Fixed after a question");
     expect(await page.evaluate(SAFE)).toEqual(["safe", 2]);
     expect(await seriousFaults(page)).toEqual([]);
     const name = await board.download(() => board.button("Save the interview").click());

@@ -51,11 +51,11 @@ test("a flaw that the candidate picked and fixed by themselves is told, but not 
   expect([workOn, practice]).toEqual([[], []]);
 });
 
-test("a challenge that was skipped passes, and is not unanswered", () => {
+test("a challenge that was skipped passes, and needs no work", () => {
   const skipped = { kind: "closed", outcome: "skipped", text: "", quote: "three copies" } as const;
-  const { challenges, unanswered, workOn } = debriefAfter(SOUND, posed("talk"), skipped);
+  const { challenges, workOn } = debriefAfter(SOUND, posed("talk"), skipped);
   expect(challenges?.find(({ id }) => id === "machineDies")?.state).toBe("first-design");
-  expect([unanswered, workOn]).toEqual([[], []]);
+  expect(workOn).toEqual([]);
 });
 
 test("an estimate that was right only at the second try is counted as that", () => {

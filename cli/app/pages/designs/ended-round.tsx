@@ -1,6 +1,6 @@
 import { type ReactElement, useMemo, useState } from "react";
 import { Link } from "wouter";
-import { debriefOf, type Place, type Way, withRating } from "../../../../graders/study/index.ts";
+import type { Place, Way } from "../../../../graders/study/index.ts";
 import { Banner } from "../../../ui/parts/banner.tsx";
 import { Button } from "../../../ui/parts/button.tsx";
 import { PageHeader } from "../../../ui/parts/page-header.tsx";
@@ -11,7 +11,7 @@ import type { StoredRound } from "../../../workspace/api/rounds.ts";
 import { ButtonLink } from "../../controls/button-link.tsx";
 import { useAction, useData } from "../../data/use-workspace.ts";
 import { LiveRound } from "../../whiteboard/interview/live-round.ts";
-import { RoundReport } from "../../whiteboard/report/round-report.tsx";
+import { RatedReport } from "../../whiteboard/report/round-report.tsx";
 import { useSheet } from "../../whiteboard/state/use-sheet.ts";
 import { WhiteboardView } from "../../whiteboard/whiteboard-view.tsx";
 import { FriendOpinion } from "./friend/friend-opinion.tsx";
@@ -48,11 +48,6 @@ export function EndedRound({
   const handedIn = session.snapshots.get("final") ?? stored ?? page.markdown;
   const sheet = useSheet(handedIn);
   const friendResult = useData(["friend result", id], ({ friend }) => friend.result({ id }));
-  const judged = useMemo(
-    () => debriefOf(session, handedIn, resources),
-    [session, handedIn, resources],
-  );
-  const debrief = withRating(judged, session, friendResult ?? undefined);
   // It asks for the feedback above the report, and then moves below it, since the report begins with its gist.
   const friendOpinion = session.setup.role === "friend" && (
     <FriendOpinion id={id} session={session} result={friendResult} />
@@ -94,8 +89,11 @@ export function EndedRound({
         </Banner>
       )}
       {friendResult === null && friendOpinion}
-      <RoundReport
-        debrief={debrief}
+      <RatedReport
+        session={session}
+        sheet={handedIn}
+        resources={resources}
+        friend={friendResult ?? undefined}
         onRate={(question, made) => rating.mutateAsync({ question, made })}
         renderLink={(way) => <PracticeLink {...way} />}
       />

@@ -1,19 +1,48 @@
-import { type ReactElement, type ReactNode, useRef, useState } from "react";
+import { type ReactElement, type ReactNode, useMemo, useRef, useState } from "react";
 import { flushSync } from "react-dom";
-import type { Debrief, Way } from "../../../../graders/study/index.ts";
+import type { FriendResult, Session } from "../../../../graders/rounds/index.ts";
+import {
+  type Debrief,
+  debriefOf,
+  type Resources,
+  type Way,
+  withRating,
+} from "../../../../graders/study/index.ts";
 import { Button } from "../../../ui/parts/button.tsx";
 import { FirstPage } from "./first-page.tsx";
 import { RateAnswers, type SaveRating } from "./rate-answers.tsx";
 import { ReportDetails } from "./report-details.tsx";
 
 interface Props {
-  readonly debrief: Debrief;
+  readonly session: Session;
+  readonly sheet: string;
   readonly onRate: SaveRating;
-  /** Omitted on a page without a workspace. */
+  /** `resources` and `renderLink` are omitted on a page without a workspace. */
+  readonly resources?: Resources;
   readonly renderLink?: (way: Way) => ReactNode;
 }
 
-export function RoundReport({ debrief, onRate, renderLink }: Props): ReactElement {
+/** The report of an interview that nobody else can rate. */
+export function RoundReport(props: Props): ReactElement {
+  return <Report {...props} debrief={useDebrief(props)} />;
+}
+
+/** The report with an assistant's or a friend's opinion, once there is one. */
+export function RatedReport(
+  props: Props & { readonly friend: FriendResult | undefined },
+): ReactElement {
+  return <Report {...props} debrief={withRating(useDebrief(props), props.session, props.friend)} />;
+}
+
+function useDebrief({ session, sheet, resources }: Props): Debrief {
+  return useMemo(() => debriefOf(session, sheet, resources), [session, sheet, resources]);
+}
+
+function Report({
+  debrief,
+  onRate,
+  renderLink,
+}: Props & { readonly debrief: Debrief }): ReactElement {
   const [isRating, setRating] = useState(false);
   const button = useRef<HTMLButtonElement>(null);
   const { discussion, details } = debrief;
