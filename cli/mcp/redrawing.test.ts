@@ -48,14 +48,13 @@ test("a redrawn step keeps its answers, unless the candidate takes one back", as
   expect(sheet()).toContain(`${WRITE} [id=short-random]\n`);
 });
 
-test("answers follow a step to another database, and the assistant hears of those that are gone", async () => {
+test("a step at another database inherits nothing, and the assistant hears what is gone", async () => {
   const { assistant, sheet } = await presented();
   const boxes = [{ name: "Postgres", kind: "sql", quote }];
-  await assistant.draw({ boxes, ...shorten(["Web->>Postgres: write links"]) });
-  expect(sheet()).toContain("Postgres: write links [mode=insert, id=short-random]");
-  expect(await assistant.draw(shorten(["Web-)Kafka: send"]))).toContain(
-    "gone with their steps: mode=insert in shorten, id=short-random in shorten",
+  expect(await assistant.draw({ boxes, ...shorten(["Web->>Postgres: write links"]) })).toContain(
+    "No longer on any step of shorten: mode=insert, id=short-random.",
   );
+  expect(sheet()).toContain("Postgres: write links\n");
 });
 
 test("a rewritten data model or API keeps the answers about what is still there", async () => {
@@ -104,18 +103,32 @@ test("the candidate's own repair does not, and a forgotten flag can be sent afte
   await assistant.hear("MySQL has two standbys.");
   await criticize();
   const said = { boxes: [{ name: "MySQL", copies: 3, quote: "two standbys" }] };
-  expect(await assistant.draw(said)).toContain("send it again with `correction`");
+  expect(await assistant.draw(said)).toContain("call draw with only `correction`");
   expect(firstFaults()).toEqual(["machine"]);
-  await assistant.draw({ ...replicas, correction: true });
+  await assistant.draw({ correction: true });
   expect(firstFaults()).toEqual([]);
 });
 
+test("a change that kata has offered as a correction can be sent again as one", async () => {
+  const { assistant, session, criticize, sheet } = await presented();
+  await criticize();
+  const changes = [{ line: "shorten 2: with a UUID", quote }];
+  expect(await assistant.draw({ changes })).toContain("`correction`");
+  expect(await assistant.draw({ changes, correction: true })).toContain("first design");
+  expect(scoreRound(session(), sheet()).sheets.first).toContain("id=uuid");
+});
+
 test.for([
-  [`${WRITE} [mode=insert]`, "mode=insert", "Let the database reject duplicates."],
-  ["Web->>Scanner: call [key=query]", "key=query", "That call is a read, not a charge."],
+  [`${WRITE} [mode=insert]`, "mode=insert", "insert links", "Let the database reject duplicates."],
+  [
+    "Web->>Scanner: call [key=query]",
+    "key=query",
+    "as a read-only query",
+    "That call is a read, not a charge.",
+  ],
 ] as const)(
   "as in 0.6.0, `%s` is drawn from a paraphrase, and shown beside it",
-  async ([step, attribute, words]) => {
+  async ([step, attribute, sentence, words]) => {
     const { assistant, sheet, session } = await presented();
     const boxes = [{ name: "Scanner", kind: "external", quote }];
     const steps = [WRITE, "Web->>Scanner: call"];
@@ -128,11 +141,11 @@ test.for([
     );
     await expect(assistant.draw(fix)).rejects.toThrow("no recorded turn");
     await assistant.hear(words);
-    expect(await assistant.draw(fix)).toContain(`\`${attribute}\` in \`shorten\`, from "${words}"`);
+    expect(await assistant.draw(fix)).toContain(sentence);
     expect(sheet()).toContain(attribute);
     const shown = speechFor(session(), session().events.at(-1)!)[0]!;
     expect(shown.text).toContain(words);
-    expect(shown.text).toContain(attribute);
+    expect(shown.text).toContain(sentence);
   },
 );
 

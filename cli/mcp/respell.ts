@@ -8,13 +8,22 @@ export function respell(dictation: Dictation, { session, sheet }: Round): Dictat
   const board = readBoard(sheet.text);
   const boxNames = board.boxes.map(({ name }) => name);
   const questions = taskQuestions(session, sheet.text);
+  // A request may come by its title, and a job by its name.
+  const titles = new Map(
+    board.diagrams.map(({ id, name }) => [session.system.design?.requests[id]?.label ?? name, id]),
+  );
+  const diagramId = (name: string): string => {
+    const id = matchId(name.replace(/^job[ _-]?(?=\d+$)/i, "job "), board.diagrams);
+    const isKnown = board.diagrams.some((it) => it.id === id);
+    return isKnown ? id : (titles.get(matchName(name, [...titles.keys()])) ?? id);
+  };
   return {
     ...dictation,
     // With a kind, it may be a new box with a similar name.
     boxes: dictation.boxes?.map((it) =>
       it.kind === undefined ? { ...it, name: matchName(it.name, boxNames) } : it,
     ),
-    paths: dictation.paths?.map((it) => ({ ...it, request: matchId(it.request, board.diagrams) })),
+    paths: dictation.paths?.map((it) => ({ ...it, request: diagramId(it.request) })),
     estimates: dictation.estimates?.map((it) => ({
       ...it,
       id: matchName(it.id, keyEstimates(session.system)),

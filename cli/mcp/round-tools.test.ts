@@ -25,29 +25,15 @@ test("a refused drawing says why, and changes no file", async () => {
     [{ boxes: [{ name: "A|B", kind: "cdn", quote }] }, "cannot be called"],
     [{ boxes: [{ name: "Postgres", copies: 3, quote }] }, "The boxes are: Client, Web"],
     [{ boxes: [{ name: "Web", machines: -1, quote }] }, "machines"],
-    [
-      path("Client->>Web: go", "Web->>MySQL: write links [id=short-random, mode=insert]"),
-      "gains mode=insert without a quote",
-    ],
-    [
-      path("Client->>Web: go", "Web->>Redis: write links [id=short-random]"),
-      "gains id=short-random",
-    ],
-    [path("Client->>Web: go", "Web->>MySQL: Hold the link"), "would have to guess"],
-    [path("Client->>Web: go", "Web->>Redis: SET link:{key} EX 60"), "gains ttl=60s without"],
     [{ changes: [{ line: "shorten 2: row lock", quote }] }, "cannot read “row lock”"],
-    [path("Client->>Web: go", "Web->>Postgres: write links"), "Postgres"],
     [path("```", "## Questions", "- [x] a"), "cannot read"],
     [{ paths: [{ request: "../x", steps: [], quote }] }, "Use one of: shorten"],
-    [{ estimates: [{ id: "writeRps", figure: "lots", quote }] }, "one number with its unit"],
+    [{ estimates: [{ id: "writeRps", figure: "lots", quote }] }, "I need a rate"],
     [{ estimates: [{ id: "constructor", figure: "1", quote }] }, "Draw only these"],
     [{ answers: [{ question: "q1", choice: "a", quote }] }, "no open question"],
-    [{ revision: "r0" }, "Call read_design"],
-    [{ undo: true }, "either draw or undo"],
   ];
-  const sound = { parts: [{ part: "requirements", text: "Short links", quote }] };
   for (const [dictation, why] of refusals)
-    await expect(assistant.draw({ ...sound, ...dictation }), why).rejects.toThrow(why);
+    await expect(assistant.draw(dictation), why).rejects.toThrow(why);
   await expect(assistant.call("compute", { whatIf: { deadBoxes: ["Oracle"] } })).rejects.toThrow(
     "Use one of",
   );
@@ -169,7 +155,7 @@ test("a task's question is ticked as said, and the drawing does not say whether 
   await assistant.hear(quote);
   const tick = async (choice: string) =>
     (await assistant.draw({ answers: [{ question: "card", choice, quote }] })).replace(
-      /Revision: \w+/,
+      /“.*”|Revision: \w+/g,
       "",
     );
   expect(await tick("a")).toBe(await tick("b"));
@@ -206,7 +192,7 @@ test("a question keeps its ID when a step is added before it", async () => {
     ),
     answers: [{ question, choice: "mode=insert", quote: "an insert" }],
   });
-  expect(await assistant.call("read_design")).toContain("[id=short-random, mode=insert]");
+  expect(await assistant.call("read_design")).toContain("insert links with a short random ID");
 });
 
 test("a fix that follows a computed overload is not reported as unaided", async () => {
@@ -226,7 +212,6 @@ test("sentences that no drawing quotes are pointed out, until they are drawn", a
     boxes: [{ name: "Web", machines: 8, quote: "eight servers" }],
   });
   expect(drawn.match(/^- .*/gm)).toEqual([`- ${retention}`]);
-  expect(await assistant.call("finish_round")).toContain(`- ${retention}`);
   expect(await assistant.draw({ decisions: [retention] })).not.toContain(retention);
   expect(await assistant.call("read_design")).toContain(`decisions:\n${retention}`);
 });

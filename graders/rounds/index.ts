@@ -13,6 +13,7 @@ export {
   taskQuestions,
 } from "./design/assisted/choice-questions.ts";
 export {
+  correctByLastDrawing,
   correctFirstDesign,
   isReplacingMistake,
   undoInFirstDesign,
@@ -20,10 +21,17 @@ export {
 } from "./design/assisted/correct-first-design.ts";
 export { Dictation } from "./design/assisted/dictation.ts";
 export { drawnFrom } from "./design/drawn-from.ts";
-export { drawDictation } from "./design/assisted/draw-dictation.ts";
-export { candidateText, unquotedSentences } from "./design/assisted/quotations.ts";
+export { drawDictation, type DrawnDictation } from "./design/assisted/draw-dictation.ts";
+export { candidateText } from "./design/assisted/quotations.ts";
 export { refusal } from "./design/assisted/refusal.ts";
-export { revisionOf, undone } from "./design/assisted/sheet-revisions.ts";
+export { unquotedSentences } from "./design/assisted/unquoted-sentences.ts";
+export { changedSteps, withReadableLabels } from "./design/assisted/readable-steps.ts";
+export {
+  designRevisionOf,
+  isAsAssistantLeftIt,
+  revisionOf,
+  undone,
+} from "./design/assisted/sheet-revisions.ts";
 export { unsourcedFigures } from "./design/assisted/unsourced-figures.ts";
 export { seededNumber } from "./design/choose-follow-up.ts";
 export { type DefenseQuestion, defenseQuestions } from "./design/defense.ts";

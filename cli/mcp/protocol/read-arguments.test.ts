@@ -49,7 +49,7 @@ test.for<[object, Tool, string]>([
   [{ level: "mid", LEVEL: "staff" }, START_ROUND, 'no argument "LEVEL"'],
   [{ slug: "lru-cache" }, TAKE_HINT, 'no argument "slug"'],
   [{ trafficTimes: 10 }, COMPUTE, 'no argument "trafficTimes"'],
-  [drawing([{ ...box, replicas: 3 }]), DRAW, '"replicas"'],
+  [drawing([{ ...box, standbys: 3 }]), DRAW, '"standbys"'],
   [{ minutes: "soon" }, START_ROUND, "at minutes"],
   [{ leaveOpen: "maybe" }, NEXT_QUESTION, "at leaveOpen"],
   [{ questions: '["a?", "b' }, LOOK_UP, "at questions"],

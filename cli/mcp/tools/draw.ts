@@ -1,73 +1,87 @@
 import { z } from "zod";
 import {
-  candidateText,
+  changedSteps,
+  correctByLastDrawing,
+  correctFirstDesign,
+  designRevisionOf,
   Dictation,
   drawDictation,
-  drawnFrom,
+  type DrawnDictation,
   gradeNow,
   isAboutRight,
+  isAsAssistantLeftIt,
+  isReplacingMistake,
   refusal,
   revisionOf,
-  type Session,
   stepQuestions,
+  undoInFirstDesign,
   undone,
   unquotedSentences,
-  correctFirstDesign,
-  isReplacingMistake,
-  undoInFirstDesign,
+  type UntimedEvent,
   wasSaidEarly,
 } from "../../../graders/rounds/index.ts";
+import { designText } from "../../workspace/designs/design-text.ts";
 import { respell } from "../respell.ts";
 import { blankLine } from "../round-status.ts";
 import { Round } from "../round.ts";
 import { bulletList, defineTool, paragraphs } from "../tool.ts";
 
+const CORRECTED = "The correction also counts for the candidate's first design.";
+
 export const DRAW = defineTool({
   name: "draw",
   title: "Put what was said on the board",
   description:
-    "Puts what the candidate said on the interview's board, mistakes and gaps included. Each item needs a quote from their recorded turns. Add no box, step, size, column or technique that they did not state. The result judges estimates, but not the design.",
+    "Draws what the candidate said, in their names, mistakes included. Add nothing. Each `quote` copies their words. Returns what kata read.",
   input: Dictation.extend({
-    revision: z.string().max(20).describe("The last revision that a tool returned"),
-    correction: z
-      .boolean()
-      .optional()
-      .describe(
-        "Set this if you correct your own mistake or omission, so that it costs the candidate nothing. Never for a change that the candidate makes",
-      ),
-    undo: z.boolean().optional().describe("Takes back your last drawing, instead of drawing"),
+    revision: z.string().max(20).optional(),
+    correction: z.boolean().optional().describe("Only for your own misdrawing or omission"),
+    undo: z.boolean().optional().describe("Takes back your last drawing"),
   }),
   isReadOnly: false,
   async run(call, { revision, undo = false, correction = false, ...sent }) {
     const round = await Round.underWay(call);
+    const { session } = round;
+    requireBoardRead(round, revision);
     const dictation = respell(sent, round);
-    if (revision !== revisionOf(round.sheet.text))
-      throw refusal(
-        "the board has changed since that revision",
-        "Call read_design, and keep what the candidate has drawn or undone.",
-      );
-    if (undo === Object.values(dictation).some((items = []) => items.length > 0))
-      throw refusal(
-        "a call must either draw or undo",
-        "Send something to draw, or `undo` by itself.",
-      );
-    const outcome = undo
-      ? await takeBack(round)
-      : await draw(round, dictation, correction || isReplacingMistake(round.session));
-    const { session, sheet } = round;
-    const isDrawn = revisionOf(sheet.text) !== revision;
-    const lastTurn = session.events.filter((event) => candidateText(event) !== "").slice(-1);
-    const unstated = stepQuestions(session, sheet.text).length;
+    const isEmpty = Object.values(dictation).every((items = []) => items.length === 0);
+    const start = undo ? withoutLastDrawing(round) : round.sheet.text;
+    const drawn = drawDictation(session, start, dictation);
+    const isAllLeftOut = !isEmpty && Object.values(drawn.accepted).flat().length === 0;
+    const late =
+      correction && !undo && (isEmpty || isAllLeftOut) ? lateCorrection(round, dictation) : [];
+    if (late.length > 0) {
+      await round.log(late);
+      return `${correctionText(late)} Revision: ${revisionOf(start)}`;
+    }
+    if (isAllLeftOut) throw refusalOf(drawn);
+    const earlier = [...session.events];
+    const outcomes = [
+      undo && (await takeBack(round, start)),
+      !isEmpty && (await save(round, drawn, correction || isReplacingMistake(session))),
+    ];
+    const { text } = round.sheet;
+    const unstated = stepQuestions(session, text).filter((it) => it.isAboutReading !== true).length;
     return paragraphs(
-      `${outcome} Revision: ${revisionOf(sheet.text)}`,
-      !undo && isDrawn && fixToConfirm(session),
-      (dictation.decisions ?? []).length > 0 &&
+      `${outcomes.filter(Boolean).join(" ") || "There was nothing to draw."} Revision: ${revisionOf(text)}`,
+      bulletList(
+        "Left out, and not on the board:",
+        drawn.leftOut.map(({ name, error }) => `${name}: ${error.why}. ${error.hint}`),
+      ),
+      readBack(round, start),
+      drawn.remarks.join("\n"),
+      bulletList(
+        "Drawn as said, but kata does not guess what it means. If the candidate has said it, redraw it or send `answers`. Otherwise next_question asks:",
+        drawn.doubts,
+      ),
+      (drawn.accepted.decisions ?? []).length > 0 &&
         "Notes are not tested. If a note has one box calling, reading or writing another, draw that as a step too.",
-      bulletList("Tell the candidate:", estimateVerdicts(round, dictation)),
-      !undo &&
+      bulletList("Tell the candidate:", estimateVerdicts(round, drawn.accepted)),
+      drawn.sheet !== start &&
+        drawn.leftOut.length === 0 &&
         bulletList(
-          "No drawing quotes these sentences of their last turn. Draw any decision among them:",
-          unquotedSentences(session, lastTurn),
+          "No drawing quotes these sentences of their last turn. Draw any decision that the board lacks:",
+          unquotedSentences(session, earlier, text),
         ),
       blankLine(round),
       unstated > 0 &&
@@ -76,52 +90,99 @@ export const DRAW = defineTool({
   },
 });
 
-async function draw(round: Round, dictation: Dictation, isCorrection: boolean): Promise<string> {
-  const { session } = round;
-  const { sheet, drawing, lost, readings } = drawDictation(session, round.sheet.text, dictation);
-  const isChange = sheet !== round.sheet.text;
-  const corrections = isCorrection ? correctFirstDesign(session, dictation, sheet) : [];
-  if (isChange) await round.saveSheet(sheet);
-  const drawn = { kind: "drawn", ...drawing, ...(isCorrection && { isCorrection }) } as const;
-  await round.log([...(isChange ? [drawn] : []), ...corrections]);
-  return [
-    isChange ? `Drawn: ${drawing.summary}.` : "The board already says this.",
-    ...readings,
-    isCorrection && "The correction also counts for the candidate's first design.",
-    ...corrections.map((event) => event.kind === "closed" && event.text),
-    !isCorrection &&
-      wasSaidEarly(session, drawing.quotes) &&
-      "The candidate said this before kata's last questions, so it may belong to their first design. If you had misdrawn it or left it out, send it again with `correction`.",
-    lost.length > 0 &&
-      `These answers are gone with their steps: ${lost.join(", ")}. If that is not what the candidate meant, undo this.`,
-  ]
-    .filter((it) => it !== false)
-    .join(" ");
-}
-
-/** The last drawing beside its quotes, once the first design is done. The candidate may not be watching the board. */
-function fixToConfirm({ drawings, snapshots }: Session): string {
-  const last = drawings.at(-1);
-  if (last === undefined || !snapshots.has("own")) return "";
-  return bulletList(
-    "kata checked that the candidate said these words, but not what they mean. Tell the candidate briefly what you drew, so that they can correct it:",
-    drawnFrom(last).map(({ parts, words }) => `${parts}, from ${words}`),
+/** A drawing must not overwrite an edit of the candidate's that the assistant has not seen. */
+function requireBoardRead({ session, sheet: { text } }: Round, revision: string | undefined): void {
+  if (revision === revisionOf(text) || isAsAssistantLeftIt(session, text)) return;
+  throw refusal(
+    "the board has changed since that revision",
+    paragraphs(
+      "Keep what the candidate has drawn or undone, and draw again with this revision.",
+      `Revision: ${revisionOf(text)}`,
+      designText(session.system, text),
+    ),
   );
 }
 
-async function takeBack(round: Round): Promise<string> {
-  const last = round.session.drawings.at(-1);
-  const sheet = last && undone(round.sheet.text, last.undoPatch);
-  if (last === undefined || sheet === undefined)
-    throw refusal(
-      last === undefined
-        ? "you have no drawing to take back"
-        : "the candidate has since edited that part of the worksheet",
-      "Call read_design, and draw the correction that they want.",
-    );
+/** The events for `correction` by itself, or with the last drawing sent again, after kata has asked for it. */
+function lateCorrection({ session, sheet }: Round, dictation: Dictation): UntimedEvent[] {
+  const { quotes = [] } = session.drawings.at(-1) ?? {};
+  const isSame = Object.values(dictation)
+    .flat()
+    .every((it) => it === undefined || quotes.includes(typeof it === "string" ? it : it.quote));
+  return isSame && wasSaidEarly(session, quotes) ? correctByLastDrawing(session, sheet.text) : [];
+}
+
+function refusalOf({ leftOut }: DrawnDictation): Error {
+  const reasons = new Set(leftOut.map(({ error }) => error.why));
+  const nextSteps = new Set(leftOut.map(({ error }) => error.hint));
+  return refusal([...reasons].join("; "), [...nextSteps].join("\n"));
+}
+
+async function save(round: Round, drawn: DrawnDictation, isCorrection: boolean): Promise<string> {
+  const { session } = round;
+  const { sheet, drawing, accepted } = drawn;
+  const isChange = sheet !== round.sheet.text;
+  const corrections = isCorrection ? correctFirstDesign(session, accepted, sheet) : [];
+  if (isChange) await round.saveSheet(sheet);
+  const revision = designRevisionOf(round.sheet.text);
+  const event = {
+    kind: "drawn",
+    ...drawing,
+    revision,
+    ...(isCorrection && { isCorrection }),
+  } as const;
+  await round.log([...(isChange ? [event] : []), ...corrections]);
+  return [
+    isChange ? `Drawn: ${drawing.summary}.` : "The board already says this.",
+    isCorrection && correctionText(corrections),
+    isChange &&
+      !isCorrection &&
+      lateCorrection(round, {}).length > 0 &&
+      "The candidate said this before kata's last questions, so it may belong to their first design. If you had misdrawn it or left it out, call draw with only `correction`.",
+  ]
+    .filter(Boolean)
+    .join(" ");
+}
+
+function correctionText(events: readonly UntimedEvent[]): string {
+  return [CORRECTED, ...events.flatMap((it) => (it.kind === "closed" ? it.text : []))].join(" ");
+}
+
+/** The changed steps as kata reads them. Once the first design is done, the candidate hears of each change. */
+function readBack({ session, sheet }: Round, before: string): string {
+  const lists = changedSteps(session.system, before, sheet.text).map(
+    ({ id, title, added, removed }) =>
+      [
+        `In ${title} (${id}):`,
+        ...added.map(({ number, sentence }) => `${number}. ${sentence}`),
+        ...removed.map((sentence) => `Gone: ${sentence}`),
+      ].join("\n"),
+  );
+  if (lists.length === 0) return "";
+  const check =
+    "kata read these changed steps. Redraw any that says more or less than the candidate did.";
+  const confirm = session.snapshots.has("own") ? " Tell them briefly what you drew." : "";
+  return [check + confirm, ...lists].join("\n");
+}
+
+function withoutLastDrawing({ session, sheet }: Round): string {
+  const last = session.drawings.at(-1);
+  const text = last && undone(sheet.text, last.undoPatch);
+  if (text !== undefined) return text;
+  throw refusal(
+    last === undefined
+      ? "you have no drawing to take back"
+      : "the candidate has since edited that part of the worksheet",
+    "Call read_design, and draw the correction that they want.",
+  );
+}
+
+async function takeBack(round: Round, sheet: string): Promise<string> {
+  const { summary } = round.session.drawings.at(-1) ?? {};
   await round.saveSheet(sheet);
-  await round.log([...undoInFirstDesign(round.session), { kind: "undone" }]);
-  return `Taken back: ${last.summary}.`;
+  const revision = designRevisionOf(round.sheet.text);
+  await round.log([...undoInFirstDesign(round.session), { kind: "undone", revision }]);
+  return `Taken back: ${summary}.`;
 }
 
 /** As much as kata's own interviewer says about a spoken estimate. */

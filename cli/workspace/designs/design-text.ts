@@ -7,7 +7,7 @@ import {
   type System,
   writtenPolicy,
 } from "../../../graders/designs/index.ts";
-import { writtenAnswer } from "../../../graders/rounds/index.ts";
+import { withReadableLabels, writtenAnswer } from "../../../graders/rounds/index.ts";
 
 /** What the candidate has put on a sheet, without the sheet's own instructions. */
 export function designText(system: System, sheet: string): string {
@@ -15,6 +15,7 @@ export function designText(system: System, sheet: string): string {
   const { table, diagrams } = readBoard(sheet);
   const figures = [...rows.values()].filter(({ answer, how }) => answer + how !== "");
   const boxes = table.map(({ line }) => lineAt(sheet, line)).filter((row) => /[^\s|:-]/.test(row));
+  const readable = withReadableLabels(system, sheet);
   const policy = writtenPolicy(sheet);
   const answers = Object.entries(system.design?.questions ?? {}).flatMap(
     ([id, { ask, options }]) => {
@@ -36,8 +37,11 @@ export function designText(system: System, sheet: string): string {
     policy !== "" && `policy: ${policy}`,
     ...diagrams
       .filter(({ steps }) => steps.length > 0)
-      .map(({ id, fences }) =>
-        [`${id}:`, ...fences.map((fence) => fenceBody(sheet, fence))].join("\n"),
+      .map(({ id, name, isJob, fences }) =>
+        [
+          isJob ? `${name} (${id}):` : `${id}:`,
+          ...fences.map((fence) => fenceBody(readable, fence)),
+        ].join("\n"),
       ),
     listed("Answers:", answers),
   ];

@@ -13,7 +13,10 @@ export function drawnFrom({ summary, quotes, sources }: Drawing): DrawnPassage[]
   const passages: DrawnPassage[] = [];
   for (const quote of new Set(sources.map((it) => it.quote))) {
     const parts = sources.filter((it) => it.quote === quote).map(({ part }) => part);
-    passages.push({ parts: [...new Set(parts)].join(", "), words: quoted(quote) });
+    passages.push({
+      parts: [...new Set(parts)].join(parts.some((it) => it.includes(",")) ? "; " : ", "),
+      words: quoted(quote),
+    });
   }
   return passages;
 }

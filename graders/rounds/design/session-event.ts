@@ -191,8 +191,9 @@ export type SessionEvent = { readonly at: number; readonly epochMs?: number } & 
       readonly text: string;
       readonly question?: number;
     }
-  | ({ readonly kind: "drawn" } & Drawing)
-  | { readonly kind: "undone" }
+  /** `revision` identifies the design that the edit has left on the board. */
+  | ({ readonly kind: "drawn"; readonly revision?: string } & Drawing)
+  | { readonly kind: "undone"; readonly revision?: string }
   /** Figures that kata gave the assistant. */
   | { readonly kind: "computed"; readonly text: string }
   /** The candidate's own rating of a spoken answer, after the round. `made` has the indexes of the points that they made. */

@@ -155,6 +155,7 @@ const FIELDS: Readonly<Record<SessionEvent["kind"], z.ZodRawShape>> = {
   handover: { to: z.enum(INTERVIEWERS) },
   turn: { speaker: z.enum(SPEAKERS), text, question: z.int().nonnegative().optional() },
   drawn: {
+    revision: text.optional(),
     summary: text,
     quotes: z.array(text),
     sources: z.array(z.object({ part: text, quote: text })).optional(),
@@ -163,7 +164,7 @@ const FIELDS: Readonly<Record<SessionEvent["kind"], z.ZodRawShape>> = {
     figures: z.record(text, text).optional(),
     isCorrection: z.boolean().optional(),
   },
-  undone: {},
+  undone: { revision: text.optional() },
   computed: { text },
   "self-rating": { question: text, made: z.array(z.int().nonnegative()) },
   opinion: { ratings: Ratings, falseClaims: FalseClaims.optional() },

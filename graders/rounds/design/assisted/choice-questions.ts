@@ -14,6 +14,8 @@ import { withSpokenAnswers, writtenAnswer } from "../spoken-answers.ts";
 export interface ChoiceQuestion {
   readonly id: string;
   readonly ask: string;
+  /** Whether it asks what a line of a diagram or a cell means. */
+  readonly isAboutReading?: boolean;
   /** Absent if it is about the whole design.  */
   readonly step?: { readonly lines: readonly number[]; readonly text: string };
   readonly choices: readonly {
@@ -44,6 +46,7 @@ export function stepQuestions(session: Session, sheet: string): ChoiceQuestion[]
     return {
       id: `q${seededNumber(nth, `${diagramAt(board, line)?.id} ${key}`).toString(36)}`,
       ask: statementOf(question),
+      isAboutReading: question.kind === "proposal" && question.rule !== "confirm-kind",
       step: {
         lines: numbers,
         text:

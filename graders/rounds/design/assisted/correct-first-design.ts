@@ -1,4 +1,3 @@
-import { KataError } from "../../../model/kata-error.ts";
 import { withPassage } from "../changed-passage.ts";
 import { carryEdit } from "../first-design/carry-edit.ts";
 import { settle } from "../interviewer/follow-probe.ts";
@@ -7,7 +6,7 @@ import type { Session } from "../session.ts";
 import { viewSheet } from "../sheet-view.ts";
 import type { Dictation } from "./dictation.ts";
 import { drawDictation } from "./draw-dictation.ts";
-import { findQuote } from "./quotations.ts";
+import { findQuote, passagesOf } from "./quotations.ts";
 import { undone } from "./sheet-revisions.ts";
 
 /* A drawing that the assistant got wrong is not the candidate's mistake, so its correction counts from the start. */
@@ -29,6 +28,18 @@ export function correctFirstDesign(
       carryEdit(text, session.snapshots.get("seen") ?? text, sheet),
   }));
   return [...corrected, ...withdrawal(session, sheet)];
+}
+
+/** The events that make a correction of the last drawing. Empty if the first design cannot take it, or has it already. */
+export function correctByLastDrawing(session: Session, sheet: string): UntimedEvent[] {
+  const patch = session.drawings.at(-1)?.undoPatch;
+  const before = patch === undefined ? undefined : undone(sheet, patch);
+  if (patch === undefined || before === undefined) return [];
+  const corrected = copiesOf(session).flatMap(({ of, text }): UntimedEvent[] => {
+    const carried = undone(text, patch) === undefined ? carryEdit(text, before, sheet) : text;
+    return carried === text ? [] : [{ kind: "snapshot", of, text: carried }];
+  });
+  return corrected.length === 0 ? [] : [...corrected, ...withdrawal(session, sheet)];
 }
 
 /** The events that take the assistant's last drawing out of the first design too, if it is in there. */
@@ -64,7 +75,7 @@ export function isReplacingMistake(session: Session): boolean {
 
 /** Whether the candidate had said all of this before kata took a copy of the first design. */
 export function wasSaidEarly(session: Session, quotes: readonly string[]): boolean {
-  const turns = quotes.flatMap((quote) => findQuote(session, quote) ?? []);
+  const turns = quotes.flatMap(passagesOf).flatMap((quote) => findQuote(session, quote) ?? []);
   const takenAt = Math.max(...copiesOf(session).map((it) => it.takenAt));
   return turns.length > 0 && turns.every((it) => session.events.indexOf(it) < takenAt);
 }
@@ -82,12 +93,8 @@ function copiesOf({
 }
 
 function attempt(session: Session, first: string, dictation: Dictation): string | undefined {
-  try {
-    return drawDictation(session, first, dictation).sheet;
-  } catch (error) {
-    if (error instanceof KataError) return undefined;
-    throw error;
-  }
+  const { sheet, leftOut } = drawDictation(session, first, dictation);
+  return leftOut.length === 0 ? sheet : undefined;
 }
 
 function withdrawal(session: Session, sheet: string): UntimedEvent[] {

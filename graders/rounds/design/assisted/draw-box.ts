@@ -9,6 +9,8 @@ import { findBox, readBoard } from "../../../designs/sheet/edit/read-board.ts";
 import type { DictatedBox } from "./dictation.ts";
 import { refusal } from "./refusal.ts";
 
+export const FIRST_BOX = "Client";
+
 /** The sheet with a box added, changed or removed. @throws KataError `tool-refused` */
 export function drawBox(sheet: string, box: DictatedBox): string {
   const { name, shardKey, remove } = box;
@@ -28,6 +30,40 @@ export function drawBox(sheet: string, box: DictatedBox): string {
     const value = cells[column];
     return value === undefined ? text : setBoxCell(text, name, column, String(value));
   }, listed);
+}
+
+/** `Web (30 machines)` */
+export function boxWords({
+  name,
+  remove,
+  machines,
+  shards,
+  copies,
+  regions,
+  shardKey,
+}: DictatedBox): string {
+  const counts = Object.entries({
+    machine: machines,
+    shard: shards,
+    replica: copies,
+    region: regions,
+  });
+  const details = counts.flatMap(([unit, count]) =>
+    count === undefined ? [] : `${count} ${unit}${count === 1 ? "" : "s"}`,
+  );
+  if (shardKey !== undefined) details.push(`partitioned by ${shardKey}`);
+  if (remove === true) return `${name} (removed)`;
+  return details.length === 0 ? name : `${name} (${details.join(", ")})`;
+}
+
+/** A blank board has a client already, which would stay unconnected beside the candidate's own. */
+export function withoutSpareClient(sheet: string): string {
+  const { boxes, diagrams, sketch } = readBoard(sheet);
+  const clients = boxes.filter(({ kind, isGuessed }) => kind === "client" && !isGuessed);
+  const arrows = [...diagrams.flatMap(({ steps }) => steps), ...sketch.arrows];
+  const isUsed = arrows.some(({ from, to }) => from === FIRST_BOX || to === FIRST_BOX);
+  const isSpare = clients.length > 1 && clients[0]?.name === FIRST_BOX && !isUsed;
+  return isSpare ? removeBox(sheet, FIRST_BOX) : sheet;
 }
 
 function withNewBox(sheet: string, { name, kind, remove }: DictatedBox): string {

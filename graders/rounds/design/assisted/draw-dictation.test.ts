@@ -15,13 +15,14 @@ import { writtenAnswer } from "../spoken-answers.ts";
 import { taskQuestions } from "./choice-questions.ts";
 import { Dictation } from "./dictation.ts";
 import { drawDictation } from "./draw-dictation.ts";
+import { withReadableLabels } from "./readable-steps.ts";
 import { undone } from "./sheet-revisions.ts";
 
 const quote = "as I said";
 const count = (cell = "") => Number(cell.replaceAll(",", "")) || undefined;
 
 test.each([...findSystems(PACKAGE_ROOT).keys()])(
-  "our design of %s can be dictated, and undone",
+  "our design of %s can be dictated as read_design words it, and undone",
   (slug) => {
     const system = loadSystem(PACKAGE_ROOT, slug);
     const render = (audience: "answers" | "candidate") =>
@@ -36,6 +37,7 @@ test.each([...findSystems(PACKAGE_ROOT).keys()])(
     const session = newSession({}, system);
     session.apply({ at: 0, kind: "turn", speaker: "candidate", text: quote });
     const { boxes, table, diagrams } = readBoard(ours);
+    const readable = withReadableLabels(system, ours);
     const dictation = Dictation.parse({
       boxes: boxes.map(({ name, kind, line }) => {
         const row = table.find((it) => it.line === line)!.row!;
@@ -52,9 +54,8 @@ test.each([...findSystems(PACKAGE_ROOT).keys()])(
         };
       }),
       paths: diagrams.map(({ id, fences }) => {
-        const text = fenceBody(ours, fences[0]!);
-        const attributes = text.match(/\w+=[^,\]]+/g)?.map((attribute) => ({ attribute, quote }));
-        return { request: id, steps: text.split("\n"), quote, attributes };
+        const text = fenceBody(readable, fences[0]!);
+        return { request: id, steps: text.split("\n"), quote };
       }),
       parts: [
         ...(["dataModel", "api"] as const).map((part) => ({

@@ -1,231 +1,218 @@
-import { textOf } from "../../../designs/review/wording/word.ts";
-import { parseWorksheet } from "../../../designs/sheet/document/parse-worksheet.ts";
-import type { SlotId } from "../../../designs/sheet/document/slots.ts";
-import { parsePolicy } from "../../../designs/sheet/drawing/read-policy.ts";
-import { lineAt, setFenceBody, fenceBody } from "../../../designs/sheet/edit/edit-lines.ts";
-import { setPolicy } from "../../../designs/sheet/edit/edit-policy.ts";
-import { readBoard } from "../../../designs/sheet/edit/read-board.ts";
-import { slotFence } from "../../../designs/sheet/edit/slot-fence.ts";
-import { keyEstimates } from "../../../designs/task/key-estimates.ts";
-import { diagnosticKey } from "../../../designs/text/diagnostic.ts";
-import { gradeNow } from "../grade-round.ts";
 import { readChange } from "../notation/read-change.ts";
 import type { Drawing } from "../session-event.ts";
 import type { Session } from "../session.ts";
 import { viewSheet } from "../sheet-view.ts";
-import { withSpokenAnswers, writtenAnswer } from "../spoken-answers.ts";
-import { choiceQuestions, isRetired } from "./choice-questions.ts";
+import { isRetired } from "./choice-questions.ts";
 import type { Dictation } from "./dictation.ts";
-import { drawBox } from "./draw-box.ts";
+import { boxWords, drawBox, FIRST_BOX, withoutSpareClient } from "./draw-box.ts";
+import {
+  drawAnswer,
+  drawDecision,
+  drawEstimate,
+  type DrawnItem,
+  drawPolicy,
+  dropDecision,
+  figureOf,
+  withPart,
+} from "./draw-parts.ts";
 import { drawPath } from "./draw-path.ts";
-import { withOldAnswers } from "./keep-answers.ts";
-import { requireQuotes } from "./quotations.ts";
-import { refusal } from "./refusal.ts";
+import { hasWords, quotedWords } from "./quotations.ts";
+import { changedSteps } from "./readable-steps.ts";
+import { newDoubts, newProblems } from "./reading-problems.ts";
+import { Refusal, refusal } from "./refusal.ts";
 import { undoPatch } from "./sheet-revisions.ts";
 
 const PART_NAMES = {
   requirements: "the requirements",
   dataModel: "the data model",
   api: "the API",
-  policy: "the policy",
 };
-const MAX_SHOWN_PROBLEMS = 5;
+const MAX_SHOWN_PROBLEMS = 3;
 
-/**
- * Puts all of a dictation on the sheet, or none of it. Pure. `lost` has the attributes whose step is gone.
- * @throws KataError `tool-refused`
- */
+export interface DrawnDictation {
+  readonly sheet: string;
+  readonly drawing: Drawing;
+  /** The dictation without the items that were left out. */
+  readonly accepted: Dictation;
+  /** Each item that could not be drawn, with the reason. */
+  readonly leftOut: readonly { readonly name: string; readonly error: Refusal }[];
+  readonly remarks: readonly string[];
+  /** What kata asks about the lines that it has drawn as said, but cannot read yet. */
+  readonly doubts: readonly string[];
+}
+
+/** A box, a path or another entry of a dictation. */
+interface Item {
+  readonly sent: object | string;
+  readonly name: string;
+  readonly quotes: readonly string[];
+  /** @param quote the candidate's own words */
+  readonly draw: (sheet: string, quote: string) => DrawnItem;
+}
+
+/** Puts a dictation on the sheet, and leaves out each item that cannot be drawn as it was sent. Pure. */
 export function drawDictation(
   session: Session,
   before: string,
-  {
-    boxes = [],
-    paths = [],
-    changes = [],
-    estimates = [],
-    parts = [],
-    answers: sentAnswers = [],
-    decisions: sentDecisions = [],
-  }: Dictation,
-): {
-  readonly sheet: string;
-  readonly drawing: Drawing;
-  readonly lost: readonly string[];
-  readonly readings: readonly string[];
-} {
-  // A client may answer a question that only earlier editions ask. Its quote is kept as a note.
-  const retired = sentAnswers.filter(({ question }) => isRetired(session, before, question));
-  const answers = sentAnswers.filter((answer) => !retired.includes(answer));
-  const decisions = [...sentDecisions, ...retired.map(({ quote }) => quote)];
-  const attributes = paths.flatMap((path) => path.attributes ?? []);
-  const items = [boxes, paths, changes, attributes, estimates, parts, answers].flat();
-  const quotes = [...new Set([...items.map(({ quote }) => quote), ...decisions])];
-  requireQuotes(session, quotes);
-  let sheet = boxes.reduce(drawBox, before);
-  const lost: string[] = [];
-  for (const path of paths) {
-    const drawn = drawPath(sheet, path);
-    sheet = drawn.sheet;
-    lost.push(...drawn.lost.map((attribute) => `${attribute} in ${path.request}`));
-  }
-
-  const readings = retired.map(({ question }) => `This interview does not score \`${question}\`.`);
-  for (const { line } of changes) {
-    const { text, reading = "Begin it with a step's number." } =
-      readChange(session, line, viewSheet(sheet), viewSheet(before)) ?? {};
-    if (text === undefined) throw refusal(`kata cannot read "${line}"`, reading);
-    sheet = text;
-    readings.push(reading);
-  }
-  for (const { id, figure } of estimates) sheet = withEstimate(session, sheet, id, figure);
-  for (const { part, text } of parts)
-    sheet = part === "policy" ? withPolicy(sheet, text) : withPart(sheet, part, text);
-  for (const { question, choice } of answers) sheet = withAnswer(session, sheet, question, choice);
-  sheet = decisions.reduce(withDecision, sheet);
-  const known = readingProblems(session, before);
-  const problems = [...readingProblems(session, sheet)].flatMap(([key, text]) =>
-    known.has(key) ? [] : text,
+  dictation: Dictation,
+): DrawnDictation {
+  const items = itemsOf(session, before, dictation);
+  let outcome = drawItems(session, before, items, false);
+  // Grading after each item is slow, and needed only to tell which is at fault.
+  if (newProblems(session, before, outcome.sheet).length > 0)
+    outcome = drawItems(session, before, items, true);
+  const { drawn, leftOut, remarks, names, sources } = outcome;
+  const isDrawn = (sent: object | string): boolean => drawn.some((it) => it.sent === sent);
+  const accepted: Dictation = Object.fromEntries(
+    Object.entries(dictation).map(([key, list = []]) => [key, list.filter(isDrawn)]),
   );
-  if (problems.length > 0)
-    throw refusal(
-      "kata cannot read the drawing",
-      [
-        ...problems.slice(0, MAX_SHOWN_PROBLEMS),
-        "Use operations that fit each box's kind, put other words behind [], and draw again.",
-      ].join("\n"),
-    );
-  const taskQuestions = session.system.design?.questions ?? {};
-  const drawnParts = [
-    ...boxes.map(({ name, remove, quote }) => ({
-      part: remove === true ? `${name} (removed)` : name,
-      quote,
-    })),
-    ...paths.map(({ request, quote }) => ({ part: `\`${request}\``, quote })),
-    ...changes.map(({ line, quote }) => ({ part: `\`${line}\``, quote })),
-    ...estimates.map(({ figure, quote }) => ({ part: `the estimate ${figure}`, quote })),
-    ...parts.map(({ part, quote }) => ({ part: PART_NAMES[part], quote })),
-    ...decisions.map((quote) => ({ part: "a note under Decisions", quote })),
-    ...answers.map(({ question, choice, quote }) => ({
-      part: question in taskQuestions ? `the answer to \`${question}\`` : `\`${choice}\``,
-      quote,
-    })),
-  ];
-  const drawnAttributes = paths.flatMap((path) =>
-    (path.attributes ?? []).map(({ attribute, quote }) => ({
-      part: `\`${attribute}\` in \`${path.request}\``,
-      quote,
-    })),
+  const { boxes = [], paths = [], answers = [], estimates = [] } = accepted;
+  const mayHaveSpare =
+    boxes.length + paths.length > 0 && !boxes.some(({ name }) => name === FIRST_BOX);
+  const sheet = mayHaveSpare ? withoutSpareClient(outcome.sheet) : outcome.sheet;
+  const ticks = answers.filter(
+    ({ question }) =>
+      question in (session.system.design?.questions ?? {}) && !isRetired(session, before, question),
   );
-  const ticks = answers.filter(({ question }) => question in taskQuestions);
   return {
     sheet,
-    lost,
-    readings,
+    accepted,
+    leftOut,
+    remarks,
+    doubts: newDoubts(session, before, sheet),
     drawing: {
-      summary: [...new Set(drawnParts.map(({ part }) => part))].join(", "),
-      quotes,
-      sources: [...drawnParts, ...drawnAttributes],
+      summary: [...new Set(names)].join(", "),
+      quotes: [...new Set(drawn.flatMap(({ quotes }) => quotes))],
+      sources,
       undoPatch: undoPatch(before, sheet),
       ticks: Object.fromEntries(ticks.map(({ question, choice }) => [question, choice])),
-      figures: Object.fromEntries(estimates.map(({ id, figure }) => [id, figure])),
+      figures: Object.fromEntries(
+        estimates.map(({ id, figure }) => [id, figureOf(session, id, figure)]),
+      ),
     },
   };
 }
 
-function withAnswer(session: Session, sheet: string, questionId: string, choiceId: string): string {
-  const question = choiceQuestions(session, sheet).find(({ id }) => id === questionId);
-  if (question === undefined)
-    throw refusal(
-      `no open question has the ID "${questionId}"`,
-      "Another edit may have settled it, so leave this answer out. To change a step's attribute, redraw its path.",
-    );
-  if (choiceId === "none" && question.withdraw !== undefined) return question.withdraw();
-  const choice = question.choices.find(({ id }) => id === choiceId);
-  if (choice !== undefined) return choice.choose();
-  throw refusal(
-    `"${choiceId}" is no choice of that question`,
-    `Use one of: ${question.choices.map(({ id }) => id).join(", ")}.`,
-  );
+interface Outcome {
+  sheet: string;
+  /** With the candidate's own words as their quotes. */
+  readonly drawn: Item[];
+  readonly leftOut: { name: string; error: Refusal }[];
+  readonly remarks: string[];
+  readonly names: string[];
+  readonly sources: { part: string; quote: string }[];
 }
 
-function withEstimate(session: Session, sheet: string, id: string, figure: string): string {
-  const asked = keyEstimates(session.system);
-  if (!asked.includes(id))
-    throw refusal(
-      `this interview has no estimate "${id}"`,
-      `Draw only these: ${asked.join(", ")}.`,
-    );
-  const estimate = { part: "estimate", id } as const;
-  const drawn = withSpokenAnswers(sheet, [
-    { ...estimate, text: figure, replaces: writtenAnswer(sheet, estimate) },
-  ]);
-  if (
-    gradeNow(session, drawn).estimates.rows.some((row) => row.id === id && row.value !== undefined)
-  )
-    return drawn;
-  throw refusal(
-    `kata cannot read "${figure}" as ${id}`,
-    "Give one number with its unit, such as 7K/s, 80 MB or 2000.",
-  );
-}
-
-function withPolicy(sheet: string, text: string): string {
-  const settings = text.replace(/^\s*policy:/i, "");
-  const [problem] = parsePolicy(settings).problems;
-  if (problem !== undefined)
-    throw refusal("kata cannot read the policy", textOf(problem, "assistant"));
-  return setPolicy(sheet, settings);
-}
-
-function withDecision(sheet: string, decision: string): string {
-  const body = parseWorksheet(sheet).slots.get("decisions")?.body ?? "";
-  return body.includes(decision) ? sheet : withPart(sheet, "decisions", `${body}\n${decision}`);
-}
-
-function withPart(sheet: string, part: SlotId, text: string): string {
-  const fence = slotFence(sheet, part);
-  if (fence === undefined)
-    throw refusal(
-      `the worksheet has no code block for ${part}`,
-      "Ask the candidate to edit that part themselves.",
-    );
-  const body = text.replace(/\r\n?/g, "\n").trim();
-  const hasAnswers = part === "dataModel" || part === "api";
-  return setFenceBody(
-    sheet,
-    fence,
-    hasAnswers ? withOldAnswers(part, fenceBody(sheet, fence), body) : body,
-  );
-}
-
-/**
- * Whatever kata cannot read or would have to guess: its wording, by a key that identifies it.
- * Both quote the line, since an edit moves its number.
- */
-function readingProblems(session: Session, sheet: string): Map<string, string> {
-  const { design, problems } = gradeNow(session, sheet);
-  const at = (line: number, key: string, text: string): [string, string] => {
-    const written = lineAt(sheet, line).trim();
-    return [`${written} ${key}`, `\`${written}\`: ${text}`];
+function drawItems(
+  session: Session,
+  before: string,
+  items: readonly Item[],
+  checksEach: boolean,
+): Outcome {
+  const outcome: Outcome = {
+    sheet: before,
+    drawn: [],
+    leftOut: [],
+    remarks: [],
+    names: [],
+    sources: [],
   };
-  const { boxes, table } = readBoard(sheet);
-  const unlisted = boxes.filter((box) => !table.some(({ line }) => line === box.line));
-  const proposals = design?.questions.filter(({ kind }) => kind === "proposal") ?? [];
-  return new Map([
-    ...[...problems, ...(design?.problems ?? [])].map((it) =>
-      at(it.line, diagnosticKey(it), textOf(it, "assistant")),
-    ),
-    ...unlisted.map(
-      ({ name }) => [name, `${name}: add it under \`boxes\`, with its kind`] as const,
-    ),
-    ...proposals.map((proposal) => {
-      const [line = 0] = proposal.lines;
-      const answers = proposal.choices.map(({ answer }) => answer).join(", ");
-      return at(
-        line,
-        answers,
-        `kata would have to guess. ${textOf(proposal, "assistant")} (${answers})`,
-      );
-    }),
-  ]);
+  for (const item of items)
+    try {
+      const quotes = [...new Set(item.quotes.map((it) => quotedWords(session, it)))];
+      const next = item.draw(outcome.sheet, quotes[0] ?? "");
+      const problems = checksEach ? newProblems(session, outcome.sheet, next.sheet) : [];
+      if (problems.length > 0)
+        throw refusal(
+          "kata cannot read the drawing",
+          problems.slice(0, MAX_SHOWN_PROBLEMS).join("\n"),
+        );
+      addTo(outcome, session, { ...item, quotes }, next);
+    } catch (error) {
+      if (!(error instanceof Refusal)) throw error;
+      outcome.leftOut.push({ name: item.name, error });
+    }
+  return outcome;
+}
+
+/** Notes what an item has changed, in the words that the candidate reads. */
+function addTo(outcome: Outcome, { system }: Session, item: Item, next: DrawnItem): void {
+  const { sheet, part = item.name, remarks = [] } = next;
+  // A box's own words say more than the steps whose reading it has changed.
+  const isBox = typeof item.sent === "object" && "name" in item.sent;
+  const changes = isBox ? [] : changedSteps(system, outcome.sheet, sheet);
+  const parts = changes.map(({ title, added, removed }) => {
+    const steps = added.map(({ number, sentence }) => `${number}. ${sentence}`);
+    return `in ${title}, ${(steps.length > 0 ? steps : removed.map((it) => `no longer ${it}`)).join("; ")}`;
+  });
+  if (sheet !== outcome.sheet) {
+    outcome.names.push(...(changes.length > 0 ? changes.map(({ title }) => title) : [part]));
+    const others = item.quotes.filter((it, at) => at === 0 || !hasWords(item.quotes[0] ?? "", it));
+    const quote = others.join(" … ");
+    if (quote !== "")
+      for (const it of parts.length > 0 ? parts : [part]) outcome.sources.push({ part: it, quote });
+  }
+  outcome.sheet = sheet;
+  outcome.drawn.push(item);
+  outcome.remarks.push(...remarks);
+}
+
+/** In the order of drawing: a step is read by the boxes and tables that there are. */
+function itemsOf(session: Session, before: string, dictation: Dictation): Item[] {
+  const {
+    boxes = [],
+    parts = [],
+    paths = [],
+    changes = [],
+    estimates = [],
+    answers = [],
+  } = dictation;
+  const items: Item[] = [];
+  const add = (sent: { readonly quote: string }, name: string, draw: Item["draw"]): void =>
+    void items.push({ sent, name, quotes: [sent.quote], draw });
+  for (const box of boxes)
+    add(box, box.name, (sheet) => ({ sheet: drawBox(sheet, box), part: boxWords(box) }));
+  for (const sent of parts) {
+    const { part, text } = sent;
+    if (part === "policy") add(sent, "the policy", (sheet) => drawPolicy(sheet, text));
+    else add(sent, PART_NAMES[part], (sheet) => ({ sheet: withPart(sheet, part, text) }));
+  }
+  for (const path of paths) {
+    const quotes = [path, ...(path.attributes ?? [])].map(({ quote }) => quote);
+    items.push({ sent: path, name: path.request, quotes, draw: (sheet) => drawPath(sheet, path) });
+  }
+  for (const change of changes)
+    add(change, `“${change.line}”`, (sheet) => drawChange(session, sheet, before, change.line));
+  for (const it of estimates)
+    add(it, it.id, (sheet) => drawEstimate(session, sheet, it.id, it.figure));
+  for (const it of answers)
+    add(it, `the answer to ${it.question}`, (sheet, quote) =>
+      // A client may answer a question that only earlier editions ask. Its quote is kept as a note.
+      isRetired(session, before, it.question)
+        ? {
+            ...drawDecision(sheet, quote),
+            remarks: [`This interview does not score \`${it.question}\`.`],
+          }
+        : drawAnswer(session, sheet, it.question, it.choice),
+    );
+  for (const sent of dictation.dropDecisions ?? [])
+    items.push({
+      sent,
+      name: "taking a note back",
+      quotes: [],
+      draw: (sheet) => dropDecision(sheet, sent),
+    });
+  for (const sent of dictation.decisions ?? [])
+    items.push({ sent, name: "a note", quotes: [sent], draw: drawDecision });
+  return items;
+}
+
+/** @param listed the sheet to whose steps the line's number refers */
+function drawChange(session: Session, sheet: string, listed: string, line: string): DrawnItem {
+  const {
+    text,
+    reading = "Begin it with a request's ID and a step's number, or redraw the path.",
+  } = readChange(session, line, viewSheet(sheet), viewSheet(listed)) ?? {};
+  if (text === undefined) throw refusal(`kata cannot read "${line}"`, reading);
+  return { sheet: text, remarks: [reading] };
 }

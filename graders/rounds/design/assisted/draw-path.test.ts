@@ -8,9 +8,9 @@ function redraw(step: string, sheet = SHEET): ReturnType<typeof drawPath> {
 }
 
 test("keeping a step's attributes does not make two writes a transaction", () => {
-  const { sheet, lost } = redraw("API->>DB: write trips and write outbox");
+  const { sheet, remarks } = redraw("API->>DB: write trips and write outbox");
   expect(sheet).toContain("API->>DB: write trips and write outbox\n");
-  expect(lost).toContain("id=uuid");
+  expect(remarks?.join()).toMatch(/No longer on any step of book: .*id=uuid/);
 });
 
 test("a plain call that gets its attributes back says only once when it runs", () => {
@@ -22,17 +22,41 @@ test("a plain call that gets its attributes back says only once when it runs", (
 
 test.each([
   "insert drivers // as a new row",
-  "INSERT INTO drivers (id, city) VALUES (?, ?)",
-  "SELECT * FROM drivers WHERE id = ?",
+  "write drivers [mode=insert]",
+  "SELECT * FROM drivers WHERE id = ? FOR UPDATE",
+  "UPDATE drivers SET city = ? WHERE status = 'free'",
 ])("%s needs only the quote of its path", (label) => {
   expect(redraw(`API->>DB: ${label}`).sheet).toContain(label);
 });
 
+const [PENDING, DONE] = [
+  "API->>DB: insert trips [state=pending]",
+  "API->>DB: write trips [state=done]",
+];
+const BARE = "API->>DB: write trips";
+
 test.each([
-  ["write drivers as an insert", "mode=insert"],
-  ["write drivers [mode=insert]", "mode=insert"],
-  ["SELECT * FROM drivers WHERE id = ? FOR UPDATE", "guard=lock"],
-  ["UPDATE drivers SET city = ? WHERE status = 'free'", "where=status:free"],
-])("%s needs a quote for %s", (label, attribute) => {
-  expect(() => redraw(`API->>DB: ${label}`)).toThrow(`gains ${attribute} without`);
+  ["the only such step", [DONE], [BARE], [DONE]],
+  ["either of two such steps", [DONE], [BARE, BARE], [BARE, BARE]],
+  ["a step beside one that repeats its attributes", [DONE], [BARE, DONE], [BARE, DONE]],
+  ["one step in place of two", [PENDING, DONE], [BARE], [BARE]],
+  ["a step from another box", [DONE], ["Worker->>DB: write trips"], ["Worker->>DB: write trips"]],
+  [
+    "a step in a new block",
+    [DONE],
+    [BARE, "opt failure", BARE, "end"],
+    [DONE, "opt failure", BARE, "end"],
+  ],
+  ["a step with another verb", [PENDING], ["API->>DB: update trips"], ["API->>DB: update trips"]],
+  [
+    "an insert and a write",
+    [PENDING, DONE],
+    ["API->>DB: insert trips", BARE],
+    ["API->>DB: write trips [mode=insert, state=pending]", DONE],
+  ],
+])("what %s inherits", (_, before, after, expected) => {
+  const draw = (sheet: string, steps: string[]): string =>
+    drawPath(sheet, { request: "book", steps, quote: "as I said" }).sheet;
+  const start = draw(draw(SHEET, []), before);
+  expect(draw(start, after)).toContain(`sequenceDiagram\n  ${expected.join("\n  ")}\n\`\`\``);
 });

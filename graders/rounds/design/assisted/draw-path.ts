@@ -1,25 +1,26 @@
-import { addJob, setDiagramText } from "../../../designs/sheet/edit/edit-steps.ts";
-import { type Diagram, readBoard } from "../../../designs/sheet/edit/read-board.ts";
-import { validLines } from "../../../designs/sheet/edit/valid-lines.ts";
+import { addJob, nameJob, setDiagramText } from "../../../designs/sheet/edit/edit-steps.ts";
+import { type Diagram, findBox, readBoard } from "../../../designs/sheet/edit/read-board.ts";
 import { stepMessage } from "../../../designs/sheet/edit/step-message.ts";
-import { splitLabel } from "../../../designs/sheet/reader/split-label.ts";
-import { readColumnValues, UNKNOWN_VALUE } from "../../../designs/task/column-values.ts";
+import { validLines } from "../../../designs/sheet/edit/valid-lines.ts";
 import type { DictatedPath } from "./dictation.ts";
+import type { DrawnItem } from "./draw-parts.ts";
 import { diagramOf, keepAttributes } from "./keep-answers.ts";
 import { refusal } from "./refusal.ts";
 
-/** The sheet with new steps for a request or a job, and the attributes whose step is gone. @throws KataError `tool-refused` */
-export function drawPath(sheet: string, path: DictatedPath): ReturnType<typeof keepAttributes> {
+/** A job keeps the number that it was given, so that the next drawing finds it. The jobs before it stay empty. */
+const MAX_SKIPPED_JOBS = 2;
+/** The number and the arrow of a step that was copied from one of kata's lists. */
+const LISTED_STEP = /^(?:\s*\d+[.:)] +)?(?:([^:→]+?) ?→ ?)?/;
+
+/** The sheet with new steps for a request or a job. A name that is no request's names a job. @throws KataError `tool-refused` */
+export function drawPath(sheet: string, path: DictatedPath): DrawnItem {
   const { request, steps, attributes = [], dropAttributes = [] } = path;
-  const { diagrams } = readBoard(sheet);
-  const newJob = `job ${diagrams.filter(({ isJob }) => isJob).length + 1}`;
-  const roomy = request === newJob ? addJob(sheet) : sheet;
-  const before = diagramOf(roomy, request);
-  if (before === undefined)
-    throw refusal(
-      `there is no request "${request}"`,
-      `Use one of: ${[...diagrams.map(({ id }) => id), newJob].join(", ")}.`,
-    );
+  const id = diagramIdFor(sheet, request);
+  let roomy = sheet;
+  for (let added = 0; added <= MAX_SKIPPED_JOBS && !diagramOf(roomy, id); added += 1)
+    roomy = addJob(roomy);
+  const before = diagramOf(roomy, id);
+  if (before === undefined) throw unknownRequest(sheet, request);
   const [fence, ...others] = before.fences;
   if (fence === undefined || others.length > 0)
     throw refusal(
@@ -28,52 +29,58 @@ export function drawPath(sheet: string, path: DictatedPath): ReturnType<typeof k
     );
   const lines = steps
     .flatMap((step) => step.split(/[\r\n]+/))
-    .filter((line) => line.trim() !== "sequenceDiagram");
-  const drawn = setDiagramText(
-    roomy,
-    fence,
-    ["sequenceDiagram", ...validLines(lines)].join("\n  "),
-  );
-  const quoted = attributes.flatMap(({ attribute }) => attribute.split(/, */));
-  const known = attributesIn(before);
-  const unquoted = [...attributesIn(diagramOf(drawn, request))]
-    .filter(([place, attribute]) => !known.has(place) && !quoted.includes(attribute))
-    .map(([, attribute]) => attribute);
-  if (unquoted.length > 0)
-    throw refusal(
-      `${request} gains ${[...new Set(unquoted)].join(" and ")} without a quote`,
-      "If the candidate stated it for that step, quote their words under `attributes`. Otherwise leave it out: kata asks if it matters.",
-    );
-  return keepAttributes(
-    roomy,
-    drawn,
-    request,
-    dropAttributes.map((it) => it.replace(/=.*/, "")),
+    .filter((line) => line.trim() !== "sequenceDiagram")
+    .map((line) => line.replace(LISTED_STEP, (_, from?: string) => (from ? `${from}->>` : "")));
+  const text = ["sequenceDiagram", ...validLines(lines)].join("\n  ");
+  const dropped = dropAttributes.map((it) => it.replace(/=.*/, ""));
+  const {
+    sheet: drawn,
+    kept,
+    lost,
+  } = keepAttributes(roomy, setDiagramText(roomy, fence, text), id, dropped);
+  const after = diagramOf(drawn, id) ?? before;
+  const isNewJob = id !== request && before.steps.length === 0;
+  // A client begins a request, so this name was meant for one.
+  const starter = findBox(readBoard(drawn), after.steps[0]?.from);
+  if (isNewJob && (starter === undefined || starter.kind === "client"))
+    throw unknownRequest(sheet, request);
+  const stated = attributeNames(after);
+  const unplaced = attributes
+    .flatMap(({ attribute }) => attribute.split(/, */))
+    .filter((it) => it.includes("=") && !stated.includes(it.replace(/=.*/, "")));
+  const remark = (start: string, items: readonly string[], end: string): string[] =>
+    items.length === 0 ? [] : [`${start} ${id}: ${items.join(", ")}. ${end}`];
+  return {
+    sheet: isNewJob ? nameJob(drawn, after, request) : drawn,
+    remarks: [
+      ...remark("Kept from before in", kept, "To take one back, use `dropAttributes`."),
+      ...remark("No longer on any step of", lost, "If one still holds, write it in its step."),
+      ...remark("Not drawn in", unplaced, "Write an attribute in its step, in brackets."),
+    ],
+  };
+}
+
+/** The ID of the diagram with this ID or name, or else of the first free job. */
+function diagramIdFor(sheet: string, request: string): string {
+  const { diagrams } = readBoard(sheet);
+  if (/^job [1-9]\d*$/.test(request)) return request;
+  const named =
+    diagrams.find(({ id }) => id === request) ?? diagrams.find(({ name }) => name === request);
+  const jobs = diagrams.filter(({ isJob }) => isJob);
+  return (named ?? jobs.find(({ steps }) => steps.length === 0))?.id ?? `job ${jobs.length + 1}`;
+}
+
+function unknownRequest(sheet: string, request: string): Error {
+  const ids = readBoard(sheet).diagrams.map(({ id }) => id);
+  return refusal(
+    `there is no request "${request}"`,
+    `Use one of: ${ids.join(", ")}. A new job takes any name, and no client begins it.`,
   );
 }
 
-/** Each `name=value`, by its place: the box, the operation, and how often the same came before. */
-function attributesIn(diagram: Diagram | undefined): Map<string, string> {
-  const all = (diagram?.steps ?? []).flatMap((step) =>
-    stepMessage(step).parts.flatMap(({ words, pairs = [] }) =>
-      pairs
-        .filter(([name, value]) => needsQuote(name, value, step.text))
-        .map((pair) => ({ attribute: pair.join("="), key: [step.to, words, ...pair].join() })),
-    ),
-  );
-  return new Map(
-    all.map(({ attribute, key }, at) => [
-      `${key} ${all.slice(0, at).filter((it) => it.key === key).length}`,
-      attribute,
-    ]),
-  );
-}
-
-/** The verb `insert` and the columns in `WHERE id = ?` are the step itself, which the path's quote covers. */
-function needsQuote(name: string, value: string, label: string): boolean {
-  const { statements } = splitLabel(label);
-  if (statements.some(({ pairs }) => new Map(pairs).has(name))) return true;
-  if (name === "mode") return statements.some(({ words }) => /\bas an? /.test(words));
-  if (name !== "set" && name !== "where") return true;
-  return readColumnValues(value).some((it) => it.value !== UNKNOWN_VALUE);
+function attributeNames({ steps }: Diagram): string[] {
+  return steps.flatMap((step) => [
+    ...step.reading.parts.flatMap(({ attributes }) => [...attributes.keys()]),
+    ...stepMessage(step).parts.flatMap(({ pairs = [] }) => pairs.map(([name]) => name)),
+  ]);
 }

@@ -1,11 +1,6 @@
 import { readEntities } from "../../../designs/sheet/tables/parse-entities.ts";
 import { changeStep } from "../../../designs/sheet/edit/edit-steps.ts";
-import {
-  type Diagram,
-  findBox,
-  readBoard,
-  type Step,
-} from "../../../designs/sheet/edit/read-board.ts";
+import { type Diagram, readBoard, type Step } from "../../../designs/sheet/edit/read-board.ts";
 import type { MessagePart } from "../../../designs/sheet/drawing/step-label.ts";
 import { changedLabel, stepMessage } from "../../../designs/sheet/edit/step-message.ts";
 import { API_NOTE } from "../../../designs/sheet/api/api-note.ts";
@@ -23,33 +18,23 @@ interface Operation {
 }
 
 /**
- * Gives the steps of a redrawn path the attributes that they had before. A step is the same if it does
- * the same at the same box, or else at another box of that kind.
+ * Gives a redrawn step the attributes that it had, if it is unmistakably the same step.
  * @param dropped the names of the attributes that the candidate has taken back
- * @returns the sheet, and the attributes whose step is gone
+ * @returns the sheet, the attributes that were kept with their steps, and those that no step has any more
  */
 export function keepAttributes(
   before: string,
   drawn: string,
   request: string,
   dropped: readonly string[],
-): { readonly sheet: string; readonly lost: string[] } {
+): { readonly sheet: string; readonly kept: string[]; readonly lost: string[] } {
   const diagram = diagramOf(drawn, request);
   const [old, now] = [operationsOf(diagramOf(before, request)), operationsOf(diagram)];
-  const kindOf = ({ step }: Operation): string | undefined =>
-    findBox(readBoard(drawn), step.to)?.kind ?? findBox(readBoard(before), step.to)?.kind;
-  const sources = new Map<Operation, Operation>();
-  for (const placeOf of [({ step }: Operation): string => step.to, kindOf])
-    for (const it of now.filter((operation) => !sources.has(operation))) {
-      const taken = [...sources.values()];
-      const source = old.find(
-        (was) => !taken.includes(was) && placeOf(was) === placeOf(it) && isSameWork(was, it),
-      );
-      if (source !== undefined) sources.set(it, source);
-    }
+  const sources = earlierSelves(old, now);
+  const kept: string[] = [];
   const keptOf = ({ pairs }: Operation): Pairs => pairs.filter(([name]) => !dropped.includes(name));
   let sheet = drawn;
-  for (const step of diagram?.steps ?? []) {
+  for (const [index, step] of (diagram?.steps ?? []).entries()) {
     const message = stepMessage(step);
     const parts = message.parts.map((part, at) => {
       const operation = now.find((it) => it.step === step && it.part === at);
@@ -57,6 +42,7 @@ export function keepAttributes(
       const added = (source ? keptOf(source) : []).filter(
         ([name]) => !new Map(part.pairs).has(name),
       );
+      kept.push(...added.map((pair) => `${pair.join("=")} at step ${index + 1}`));
       return added.length === 0 ? part : { ...part, pairs: [...(part.pairs ?? []), ...added] };
     });
     if (diagram !== undefined && parts.some((part, at) => part !== message.parts[at]))
@@ -67,7 +53,52 @@ export function keepAttributes(
     .filter((it) => ![...sources.values()].includes(it))
     .flatMap((it) => keptOf(it).map((pair) => pair.join("=")))
     .filter((attribute) => !stated.includes(attribute));
-  return { sheet, lost };
+  return { sheet, kept, lost };
+}
+
+/** For each new operation, the old one that only it can be, if there is one. */
+function earlierSelves(
+  old: readonly Operation[],
+  now: readonly Operation[],
+): Map<Operation, Operation> {
+  const sources = new Map<Operation, Operation>();
+  // An operation that repeats its attributes identifies itself, and so is no rival of the others.
+  const repeats = (was: Operation, it: Operation): boolean =>
+    was.pairs.length > 0 &&
+    was.pairs.every(([name, value]) => new Map(it.pairs).get(name) === value);
+  // An insert and an update of one table differ, unless the path has gained or lost such a write.
+  const hasSameVerb = (was: Operation, it: Operation): boolean => {
+    const mode = new Map(was.pairs).get("mode");
+    const isAlike = ({ words }: Operation): boolean => words === it.words;
+    return (
+      mode !== undefined &&
+      mode === new Map(it.pairs).get("mode") &&
+      old.filter(isAlike).length === now.filter(isAlike).length
+    );
+  };
+  for (const fits of [repeats, hasSameVerb, (): boolean => true]) {
+    const taken = [...sources.values()];
+    const matches = now
+      .filter((it) => !sources.has(it))
+      .flatMap((it) =>
+        old
+          .filter((was) => !taken.includes(was) && canBeSame(was, it) && fits(was, it))
+          .map((was) => ({ it, was })),
+      );
+    for (const { it, was } of matches)
+      if (matches.filter((other) => other.it === it || other.was === was).length === 1)
+        sources.set(it, was);
+  }
+  return sources;
+}
+
+/** Whether both have the same ends, block and work, and neither contradicts the other. */
+function canBeSame(was: Operation, now: Operation): boolean {
+  const placeOf = ({ step: { from, to, frames } }: Operation): string =>
+    [from, to, ...frames.map(({ keyword, label }) => `${keyword} ${label}`)].join("\n");
+  const stated = new Map(now.pairs);
+  const agrees = was.pairs.every(([name, value]) => (stated.get(name) ?? value) === value);
+  return placeOf(was) === placeOf(now) && isSameWork(was, now) && agrees;
 }
 
 /** The new text of a data model or an API, with the answers that the old one had about what is still there. */

@@ -4,14 +4,31 @@ import {
   readPositions,
   writePositions,
 } from "../../../designs/sheet/edit/positions.ts";
+import { readSheet } from "../../../designs/sheet/edit/read-board.ts";
 import { editSketch, readSketch } from "../../../designs/sheet/edit/sketch.ts";
 import { seededNumber } from "../choose-follow-up.ts";
+import type { Session } from "../session.ts";
 
 /* The candidate may drag boxes and sketch while the assistant draws, so neither is part of a revision. */
 
 /** A short name for what a sheet says. */
 export function revisionOf(sheet: string): string {
   return `r${seededNumber(0, withoutHandwork(sheet)).toString(36)}`;
+}
+
+/** The revision without the estimates, which kata itself rewrites after a twist. */
+export function designRevisionOf(sheet: string): string {
+  return revisionOf(sheet.replace(/^\| `\w+` \|.*$/gm, ""));
+}
+
+/** Whether the board has no edit of the candidate's since the assistant last drew on it, or none at all. */
+export function isAsAssistantLeftIt({ events }: Session, sheet: string): boolean {
+  const last = events.findLast((it) => it.kind === "drawn" || it.kind === "undone");
+  if (last !== undefined) return last.revision === designRevisionOf(sheet);
+  const { board, worksheet } = readSheet(sheet);
+  return (
+    board.boxes.length <= 1 && [...worksheet.slots.values()].every(({ body }) => body.trim() === "")
+  );
 }
 
 export function undoPatch(before: string, after: string): string {

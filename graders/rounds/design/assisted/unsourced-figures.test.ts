@@ -21,6 +21,8 @@ test.each([
   ["It is at 60%. If it doubles, you need 16 more machines.", ["60%"]],
   ["Why is it at 340%, when the peak doubles?", ["340%"]],
   ["It takes 200 ms on 500 machines, for $404.", ["200 ms", "500", "$404"]],
+  ["One machine does 5K, or 5,000 requests a second, or 5 thousand QPS.", []],
+  ["It moves 625 MB/s, and costs 1.5K dollars, or 40 cents for a million reads.", []],
   ["It is at 60%.", ["60%"]],
   ["That is 58 ms, or 51 GB.", ["58 ms", "51 GB"]],
   ["About 6K a second, at 5%.", ["6K", "5%"]],

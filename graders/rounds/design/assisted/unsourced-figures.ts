@@ -1,4 +1,7 @@
 import { SECONDS, unitMeanings } from "../../../designs/quantity/units.ts";
+import { notationOf } from "../../../designs/render/notation.ts";
+import { readSheet } from "../../../designs/sheet/edit/read-board.ts";
+import { editionNumbered } from "../../../designs/task/editions/editions.ts";
 import { spokenQuestion } from "../probes/probe.ts";
 import type { SessionEvent } from "../session-event.ts";
 import type { Session } from "../session.ts";
@@ -9,6 +12,8 @@ import { candidateText } from "./quotations.ts";
 /** Not the digits in a name (S3, p99, 2PC, SHA-256) or on a clock (12:30). */
 const FIGURE =
   /(?<![\w.]|\d[:,]|[A-Z]-)(\$?)(\d+(?:,\d{3})*(?:\.\d+)?)(?![.:]?\d)([ -]?)(%|[a-z]*)/gi;
+/** "1.5K dollars" is $1.5K. */
+const SCALED_DOLLARS = /(?<![\w$.,])(\d[\d.,]* ?(?:k|m|thousand|million)) (?:dollars|USD)\b/gi;
 /** "Which of those 3 boxes?" claims nothing about the design. */
 const MAX_SMALL_COUNT = 10;
 
@@ -26,6 +31,8 @@ interface Reading {
 export function unsourcedFigures(session: Session, sheet: string, message: string): string[] {
   const sources = [
     sheet,
+    // It has the table of machines.
+    notationOf(editionNumbered(readSheet(sheet).worksheet.front?.edition)),
     session.system.prompt,
     ...session.events.map((event) => sourceText(session, event)),
   ].join("\n");
@@ -50,12 +57,13 @@ function sourceText(session: Session, event: SessionEvent): string {
     case "question":
       return event.answer;
     case "probe":
-      return spokenQuestion(event.probe);
+      return [spokenQuestion(event.probe), ...(event.probe.points ?? [])].join("\n");
     case "follow-up":
       return event.ask;
     case "twist":
       return changeText(session);
     case "figure":
+    case "closed":
     case "remark":
     case "computed":
     case "hint":
@@ -68,7 +76,8 @@ function sourceText(session: Session, event: SessionEvent): string {
 /** Each figure as written, with what it can mean: "5 B" is five bytes or five billion. */
 function figuresIn(text: string): Map<string, Reading[]> {
   const figures = new Map<string, Reading[]>();
-  for (const [whole, dollar = "", digits = "", gap, word = ""] of text.matchAll(FIGURE)) {
+  const plain = text.replace(SCALED_DOLLARS, "$$$1");
+  for (const [whole, dollar = "", digits = "", gap, word = ""] of plain.matchAll(FIGURE)) {
     const read = (kind: string, size: number): Reading => ({
       kind: dollar === "" ? kind : "dollars",
       size,
@@ -76,9 +85,10 @@ function figuresIn(text: string): Map<string, Reading[]> {
     });
     // "40 rps" repeats the "40" of "40 requests a second", and so does "40 daily".
     const readings = unitMeanings(word).map(({ kind, size }) =>
-      kind === "rate" ? read("count", 1) : read(kind, size),
+      kind === "rate" ? read("count", 1) : read(kind === "bandwidth" ? "bytes" : kind, size),
     );
     if (/^dollars?$/.test(word)) readings.push(read("dollars", 1));
+    if (/^cents?$/.test(word)) readings.push(read("dollars", 0.01));
     if (/^x$/i.test(word)) readings.push(read("count", 1));
     if (readings.length > 0) figures.set(whole, readings);
     else if (gap !== "" || word === "") figures.set(dollar + digits, [read("count", 1)]);

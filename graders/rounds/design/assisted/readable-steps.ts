@@ -1,0 +1,109 @@
+import { diffArrays } from "diff";
+import { sentenceOf, type SentencePart } from "../../../designs/sheet/build/sentence.ts";
+import { fenceBody } from "../../../designs/sheet/edit/edit-lines.ts";
+import { changeStep } from "../../../designs/sheet/edit/edit-steps.ts";
+import {
+  type Diagram,
+  readBoard,
+  readSheet,
+  type Step,
+} from "../../../designs/sheet/edit/read-board.ts";
+import { lineOf, readingAt } from "../../../designs/sheet/line/step-line.ts";
+import type { StepPlace } from "../../../designs/sheet/line/write-label.ts";
+import { printStep, takeValues } from "../../../designs/sheet/reader/print-step.ts";
+import { editionNumbered } from "../../../designs/task/editions/editions.ts";
+import { taskInEdition } from "../../../designs/task/editions/task-in-edition.ts";
+import type { System } from "../../../designs/task/system.ts";
+import { meaningfulWords } from "../../../designs/text/filler-words.ts";
+import { formatOf } from "../../../worksheets/format-of.ts";
+
+/** How the steps of one request or job have changed, in the board's words. */
+export interface ChangedSteps {
+  readonly id: string;
+  readonly title: string;
+  readonly added: readonly { readonly number: number; readonly sentence: string }[];
+  readonly removed: readonly string[];
+}
+
+export function changedSteps(system: System, before: string, after: string): ChangedSteps[] {
+  const changes: ChangedSteps[] = [];
+  for (const diagram of readBoard(after).diagrams) {
+    const old = readBoard(before).diagrams.find(({ id }) => id === diagram.id);
+    if (old !== undefined && textOf(before, old) === textOf(after, diagram)) continue;
+    const was = old?.steps.map((step) => stepSentence(system, before, old, step)) ?? [];
+    const now = diagram.steps.map((step) => stepSentence(system, after, diagram, step));
+    const added: { number: number; sentence: string }[] = [];
+    const removed: string[] = [];
+    let number = 0;
+    for (const run of diffArrays(was, now))
+      for (const sentence of run.value) {
+        if (run.removed) removed.push(sentence);
+        else number += 1;
+        if (run.added) added.push({ number, sentence });
+      }
+    const title = diagramTitle(system, now.length === 0 ? (old ?? diagram) : diagram);
+    if (added.length + removed.length > 0) changes.push({ id: diagram.id, title, added, removed });
+  }
+  return changes;
+}
+
+function textOf(sheet: string, { fences }: Diagram): string {
+  return fences.map((fence) => fenceBody(sheet, fence)).join("\n");
+}
+
+/** A request or a job, named by what it does. */
+function diagramTitle({ design }: System, { id, name, isJob }: Diagram): string {
+  return isJob ? `the job “${name}”` : `“${design?.requests[id]?.label ?? name}”`;
+}
+
+/** The sheet with phrases in place of the attributes in brackets. kata reads it as the same design. */
+export function withReadableLabels(system: System, sheet: string): string {
+  let text = sheet;
+  for (const diagram of readBoard(sheet).diagrams)
+    for (const step of diagram.steps.filter((it) => /\[[^\]]*=/.test(it.text))) {
+      const place = placeOf(system, sheet, diagram, step);
+      if (place === undefined || !place.dialect.isTyped) continue;
+      const { parts, timing, doubts, ignored, comment } = readingAt(place, step);
+      if (doubts.length > 0) continue;
+      const remark = [...ignored, comment].filter(Boolean).join(", ");
+      text = changeStep(text, diagram, step, {
+        text: printStep({ parts, timing, comment: remark }),
+      });
+    }
+  return text;
+}
+
+/** `Web → MySQL: insert links, with a UUID` */
+function stepSentence(system: System, sheet: string, diagram: Diagram, step: Step): string {
+  const ends = `${step.from} → ${step.to}`;
+  const place = placeOf(system, sheet, diagram, step);
+  if (place === undefined || !place.dialect.isTyped) return `${ends}: ${step.text}`;
+  const { parts, note } = sentenceOf(place);
+  if (parts.length === 0) return `${ends}: “${step.text}” (kata cannot read this yet)`;
+  // The note leaves out a plain call's words, which are its name.
+  const words = note || readingAt(place, step).ignored.join(" ");
+  const remark = meaningfulWords(words).length > 0 ? ` (${words})` : "";
+  return `${ends}: ${parts.map(partWords).join(" + ")}${ownCase(place)}${remark}`;
+}
+
+/** The candidate's words for a case that kata has no clause for, such as "offline". */
+function ownCase(place: StepPlace): string {
+  const { timing } = lineOf(place);
+  const block = place.at.frames.findLast(({ keyword }) => ["alt", "else", "opt"].includes(keyword));
+  const isWorded =
+    timing.has("miss") || (timing.has("branch") && !timing.get("branch")?.includes("[]"));
+  return !block?.label || isWorded ? "" : `, in the case “${block.label}”`;
+}
+
+function partWords({ part, verb, clauses }: SentencePart): string {
+  const values = takeValues(part.verb, new Map(part.attributes), "clause");
+  const operation = [verb, verb === "call" ? "" : part.data, ...values].filter(Boolean).join(" ");
+  return [operation, ...clauses.flatMap(({ text }) => text ?? [])].join(", ");
+}
+
+function placeOf(system: System, text: string, diagram: Diagram, at: Step): StepPlace | undefined {
+  if (system.design === undefined) return undefined;
+  const edition = editionNumbered(readSheet(text).worksheet.front?.edition);
+  const task = taskInEdition(system.design, edition.number);
+  return { text, subject: { system, task, edition }, dialect: formatOf(task).dialect, diagram, at };
+}

@@ -1,0 +1,50 @@
+import { textOf } from "../../../designs/review/wording/word.ts";
+import { lineAt } from "../../../designs/sheet/edit/edit-lines.ts";
+import { readBoard } from "../../../designs/sheet/edit/read-board.ts";
+import { diagnosticKey } from "../../../designs/text/diagnostic.ts";
+import { gradeNow } from "../grade-round.ts";
+import type { Session } from "../session.ts";
+import { stepQuestions } from "./choice-questions.ts";
+
+/** The lines that an edit has made unreadable, each with the reason. */
+export function newProblems(session: Session, before: string, after: string): string[] {
+  return onlyNew(problemsIn(session, before), problemsIn(session, after));
+}
+
+/** What kata would have to guess about an edit, and so asks, as the whiteboard does. */
+export function newDoubts(session: Session, before: string, after: string): string[] {
+  return onlyNew(doubtsIn(session, before), doubtsIn(session, after));
+}
+
+function onlyNew(known: ReadonlyMap<string, string>, all: ReadonlyMap<string, string>): string[] {
+  return [...all].flatMap(([key, text]) => (known.has(key) ? [] : text));
+}
+
+/** Each wording by a key that identifies it. Both quote the line, since an edit moves its number. */
+function problemsIn(session: Session, sheet: string): Map<string, string> {
+  const { design, problems } = gradeNow(session, sheet);
+  return new Map(
+    [...problems, ...(design?.problems ?? [])].map((it) => {
+      const written = lineAt(sheet, it.line).trim();
+      return [`${written} ${diagnosticKey(it)}`, `\`${written}\`: ${textOf(it, "assistant")}`];
+    }),
+  );
+}
+
+function doubtsIn(session: Session, sheet: string): Map<string, string> {
+  const { boxes, table } = readBoard(sheet);
+  const listed = boxes.filter((box) => table.some(({ line }) => line === box.line));
+  const names = listed.map(({ name }) => name).join(", ");
+  const doubts = new Map<string, string>();
+  for (const { name } of boxes.filter((it) => !listed.includes(it)))
+    doubts.set(
+      name,
+      `${name} has no kind: add it under \`boxes\`, or redraw with one of ${names}.`,
+    );
+  for (const { id, ask, step, choices, isAboutReading } of stepQuestions(session, sheet)) {
+    if (isAboutReading !== true) continue;
+    const options = choices.map((it) => (it.meaning === "" ? it.id : `${it.id} (${it.meaning})`));
+    doubts.set(id, `${step?.text}: ${ask} Question ID: ${id}. Choices: ${options.join("; ")}`);
+  }
+  return doubts;
+}

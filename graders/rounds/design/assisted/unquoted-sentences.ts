@@ -1,0 +1,46 @@
+import { tablesIn } from "../../../designs/sheet/edit/edit-tables.ts";
+import { readBoard } from "../../../designs/sheet/edit/read-board.ts";
+import { BOX_KINDS } from "../../../designs/task/capacities.ts";
+import { singular } from "../../../designs/text/names.ts";
+import type { SessionEvent } from "../session-event.ts";
+import type { Session } from "../session.ts";
+import { candidateText, hasWords, passagesOf, sentencesOf, wordsOf } from "./quotations.ts";
+
+const MAX_LISTED = 3;
+/** Shorter sentences, such as "Okay, Redis then", add nothing. */
+const MIN_STATEMENT_WORDS = 4;
+const DESIGN_WORDS = [
+  ...BOX_KINDS,
+  ..."database server table index column job shard partition replica retry timeout ttl".split(" "),
+];
+
+/**
+ * A few statements about the design in the candidate's last turn that no drawing quotes, which is where an assistant's
+ * omissions are. Empty once one of these events has drawn from that turn, so that none is listed twice.
+ */
+export function unquotedSentences(
+  { drawings, snapshots }: Session,
+  events: readonly SessionEvent[],
+  sheet: string = snapshots.get("seen") ?? "",
+): string[] {
+  const at = events.findLastIndex((event) => candidateText(event) !== "");
+  if (events.slice(at + 1).some(({ kind }) => kind === "drawn")) return [];
+  const said = events.slice(0, at + 1).map(candidateText);
+  const lastTurn = said.pop() ?? "";
+  const quoted = drawings.flatMap(({ quotes }) => quotes.flatMap(passagesOf));
+  const { boxes, diagrams } = readBoard(sheet);
+  const parts = diagrams.flatMap(({ steps }) => steps).flatMap(({ reading }) => reading.parts);
+  const names = [...boxes, ...tablesIn(sheet)].map(({ name }) => name);
+  names.push(...parts.map(({ data }) => data));
+  const terms = new Set([...DESIGN_WORDS, ...names.flatMap(wordsOf)].map(singular));
+  const isStatement = (sentence: string): boolean => {
+    const words = wordsOf(sentence);
+    const isAboutDesign = words.some((word) => terms.has(singular(word)));
+    return isAboutDesign && words.length >= MIN_STATEMENT_WORDS && !/[?？]\W*$/.test(sentence);
+  };
+  return [...new Set(sentencesOf(lastTurn))]
+    .filter(isStatement)
+    .filter((sentence) => !quoted.some((quote) => hasWords(sentence, quote)))
+    .filter((sentence) => !said.some((turn) => hasWords(turn, sentence)))
+    .slice(0, MAX_LISTED);
+}
