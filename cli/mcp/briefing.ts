@@ -28,7 +28,10 @@ export function briefing(round: Round): string {
   const { session, sheet } = round;
   const { system, setup } = session;
   const edition = editionNumbered(parseWorksheet(sheet.text).front?.edition);
-  const figures = Object.values(system.assumptions).map(({ label }) => label);
+  const topics = [
+    ...Object.values(system.assumptions).map(({ label }) => label),
+    ...system.clarifications.map(({ ask }) => ask),
+  ];
   const reference = Object.entries(REFERENCE_TOPICS).map(([name, about]) => `${name} (${about})`);
   return paragraphs(
     `# ${system.title}: ${setup.minutes} minutes, ${setup.level} level`,
@@ -39,7 +42,7 @@ export function briefing(round: Round): string {
       keyEstimates(system).map((id) => `${id}: ${system.estimates[id]?.label}`),
     ),
     bulletList("Requests to trace:", requestLines(round)),
-    bulletList("Data, providers and heavy work:", partLines(round)),
+    bulletList("Steps for this problem:", specialSteps(round)),
     `The API must cover, in its paths or names: ${operationList(coreOperations(system, edition))}.`,
     bulletList(
       "Questions that next_question will bring up. Until then, keep them to yourself. If the candidate says every part of a choice unasked, draw it under `answers`:",
@@ -47,7 +50,7 @@ export function briefing(round: Round): string {
         [`${id}: ${ask}`, ...choices.map((it) => `(${it.id}) ${it.meaning}`)].join(" "),
       ),
     ),
-    `Topics for look_up: ${figures.join(" | ")}`,
+    `Topics for look_up: ${topics.join(" | ")}`,
     `For your own use, look_up also has: ${reference.join(", ")}.`,
   );
 }
@@ -63,10 +66,11 @@ function requestLines({ session: { system, overrides }, sheet }: Round): string[
   );
 }
 
-function partLines({ session: { system } }: Round): string[] {
+/** The data has no line here: an assistant would take our names for it instead of the candidate's. */
+function specialSteps({ session: { system } }: Round): string[] {
   const { design: task } = system;
   if (task === undefined) return [];
-  const lines = Object.entries(task.data).map(([id, { label }]) => `${id}: ${label}`);
+  const lines: string[] = [];
   for (const [name, { label = "the provider" }] of providersIn(task))
     lines.push(`\`${name === "provider" ? "call" : `call ${name}`}\` reaches ${label}`);
   for (const [id, { label }] of Object.entries(task.work))

@@ -3,12 +3,13 @@ import { bulletList, paragraphs } from "./tool.ts";
 
 /** It is about no problem of kata's, so it gives nothing away. */
 export const EXAMPLE_SPEECH =
-  "An API service inserts the note into Postgres, then sends it to Kafka for an indexer. Notes have an ID and a body.";
+  "The phone calls an API service, which inserts the note into Postgres, then sends it to Kafka for an indexer. Notes have an ID and a body.";
 
 export function exampleDrawing(request: string): Dictation {
   return {
     boxes: [
-      { name: "API", kind: "service", quote: "An API service" },
+      { name: "Phone", kind: "client", quote: "The phone" },
+      { name: "API", kind: "service", quote: "an API service" },
       { name: "Postgres", kind: "sql", quote: "into Postgres" },
       { name: "Kafka", kind: "queue", quote: "to Kafka" },
       { name: "Indexer", kind: "worker", quote: "an indexer" },
@@ -17,7 +18,7 @@ export function exampleDrawing(request: string): Dictation {
       {
         request,
         steps: [
-          "Client->>API: save a note",
+          "Phone->>API: save a note",
           "API->>Postgres: INSERT INTO notes",
           "API-)Kafka: send",
           "Kafka-)Indexer: deliver",
@@ -30,18 +31,19 @@ export function exampleDrawing(request: string): Dictation {
 }
 
 const RULES = [
-  "`->>` waits, and `-)` does not. The box Client exists: use it for every user's device. Leave out replies, `;` and `#`.",
+  "`->>` waits, and `-)` does not. Draw one client box for each kind of user, and reuse it in every request. Leave out replies, `;` and `#`.",
   "A step to a store is SQL, a Redis command, or `read`, `write` or `delete` with its data. Add a stated detail as a phrase: `only if status = 'free'`, `with a TTL of 5m`, `with idempotency key orderId`. kata asks for any other that matters.",
   "Other steps: `send` to a queue, `deliver` from it, `relay` from a database's outbox or change stream, `hold` a connection, `push` to a client, `call other` for an unlisted third party (kind `external`). `write a + write b` is one transaction.",
   "Blocks close with `end`: `opt miss`, `opt failure` (fallback, dead letters), `par`, `loop every 30s`.",
-  "Background work, such as a cleanup, a batch or a webhook, is a job. What no step or table can express goes under `decisions`.",
+  "Background work, such as a cleanup, a batch or a webhook, is a job: name it as the path's `request`. What no step or table can express goes under `decisions`.",
 ];
 
 /** What it takes to draw a whole design. `look_up` has the rest. */
 export function drawingGuide(): string {
   return paragraphs(
     "# Drawing",
-    `For "${EXAMPLE_SPEECH}", send with \`revision\`:\n${JSON.stringify(exampleDrawing("<its ID>"))}`,
+    `For "${EXAMPLE_SPEECH}", send:\n${JSON.stringify(exampleDrawing("<its ID>"))}`,
     bulletList("Steps:", RULES),
+    "A path replaces all steps of its request. Compare what `draw` read with what was said.",
   );
 }

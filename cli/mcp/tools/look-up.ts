@@ -20,7 +20,7 @@ export const LOOK_UP = defineTool({
   name: "look_up",
   title: "Look up a requirement",
   description:
-    "Answers the candidate's questions about requirements and scale. Send each as a short question, or as a topic from start_round.",
+    "Answers the candidate's questions about requirements and scale. Where a topic from start_round fits, ask in exactly its words.",
   input: z.strictObject({ questions: z.array(z.string().trim().min(1).max(300)).min(1).max(15) }),
   isReadOnly: false,
   async run(call, { questions }) {
@@ -54,12 +54,8 @@ export const LOOK_UP = defineTool({
     }
     await round.log(events);
 
-    const isUnanswered = events.some((it) => it.kind === "question" && it.answer === NO_ANSWER);
-    const topics = system.clarifications.map(({ ask }) => ask);
     return paragraphs(
       ...replies,
-      isUnanswered &&
-        `If one of these is what was asked, look it up instead: ${topics.join(" | ")}`,
       "Pass on only what was asked, and only if the answer fits the question.",
     );
   },
