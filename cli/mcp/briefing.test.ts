@@ -42,6 +42,7 @@ test("look_up has what the briefing leaves out, and logs it as no question", asy
   const before = assistant.files();
   const lookUp = (topic: string) => assistant.call("look_up", { questions: [topic] });
   expect(await lookUp("Machines")).toContain("| `service` | 5K requests");
+  expect(await lookUp("What can one machine handle?")).toContain("| `service` | 5K requests");
   expect(await lookUp("limits")).toMatch(/Reply within 500 ms[^]*400 B each/);
   expect(await lookUp("notation")).toContain("optimistic locking");
   expect(await lookUp("attributes")).toContain("guard: ");

@@ -15,6 +15,8 @@ const UNSURE =
   "No certain match. If one of these topics is what was asked, look it up in exactly its words. Otherwise, have the candidate state an assumption.";
 const THEIRS_TO_STATE =
   "Do not read this list out. Ask what they would propose, and then add only what is missing.";
+const ABOUT_A_MACHINE =
+  /\b(?:one|single|per|each) (?:\w+ )?(?:machine|server|node|shard|instance)\b/i;
 
 export const LOOK_UP = defineTool({
   name: "look_up",
@@ -31,12 +33,13 @@ export const LOOK_UP = defineTool({
     const replies: string[] = [];
     const events: UntimedEvent[] = [];
     for (const text of questions) {
-      const reference = referenceText(text, round.sheet.text);
+      const { meant, candidates } = lookUp(known, text);
+      const topic = meant === undefined && ABOUT_A_MACHINE.test(text) ? "machines" : text;
+      const reference = referenceText(topic, round.sheet.text);
       if (reference !== undefined) {
         replies.push(`${text}\n${reference}`);
         continue;
       }
-      const { meant, candidates } = lookUp(known, text);
       if (candidates.length > 0) {
         const list = candidates.map(({ ask, label = ask }) => `- ${label}`);
         replies.push([text, UNSURE, ...list].join("\n"));
