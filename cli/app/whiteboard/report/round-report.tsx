@@ -31,7 +31,10 @@ export function RoundReport(props: Props): ReactElement {
 export function RatedReport(
   props: Props & { readonly friend: FriendResult | undefined },
 ): ReactElement {
-  return <Report {...props} debrief={withRating(useDebrief(props), props.session, props.friend)} />;
+  const judged = useDebrief(props);
+  // The page shows all of a friend's feedback itself, so the details leave it out.
+  const debrief = { ...withRating(judged, props.session, props.friend), details: judged.details };
+  return <Report {...props} debrief={debrief} />;
 }
 
 function useDebrief({ session, sheet, resources }: Props): Debrief {
