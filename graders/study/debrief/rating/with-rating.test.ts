@@ -65,7 +65,7 @@ test("a friend's best ratings do not lift a design that fails", () => {
   const session = newSession({ role: "friend", level: "senior" }, SHORTENER);
   const ratings = SHORTENER.rubric.map(({ id }) => ({ row: id, score: 4, note: "" }));
   const comments = { name: "", wentWell: "", toPractice: "Replicas." };
-  const friend = { version: 1, round: session.setup, ratings, answers: [], ...comments } as const;
+  const friend = { version: 1 as const, round: session.setup, ratings, answers: [], ...comments };
   const judged = debriefOf(session, shortenerSheet({ copies: "1" }));
   const { reached, workOn } = withRating(judged, session, friend);
   expect(reached).toEqual({ level: "below mid", conversation: "staff", rater: "friend" });
