@@ -134,12 +134,22 @@ export type SessionEvent = { readonly at: number; readonly epochMs?: number } & 
       readonly guess?: string;
     }
   | ({ readonly kind: "weakest" } & WeakestPick)
-  /** `quote` has the words with which the candidate explained a skipped challenge. */
+  /**
+   * `quote` has the words with which the candidate explained a skipped challenge. A challenge that
+   * is `unsettled` gets a `result` later, once a change fixes or unblocks it.
+   */
   | {
       readonly kind: "closed";
       readonly outcome: (typeof OUTCOMES)[number];
       readonly text: string;
       readonly quote?: string;
+      readonly unsettled?: "blocked" | "left";
+    }
+  | {
+      readonly kind: "result";
+      readonly entry: string;
+      readonly isSettled: boolean;
+      readonly text: string;
     }
   | {
       readonly kind: "remark";

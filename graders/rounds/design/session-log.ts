@@ -119,6 +119,17 @@ const FIELDS: Readonly<Record<SessionEvent["kind"], z.ZodRawShape>> = {
       figure: text.optional(),
       boxes: z.array(text),
       choices: z.array(text).optional(),
+      failures: z
+        .array(
+          z.object({
+            headline: text,
+            request: text,
+            from: text.optional(),
+            box: text.optional(),
+            names: z.array(text),
+          }),
+        )
+        .optional(),
       hint: text,
       worked: text,
       points: z.array(text).optional(),
@@ -127,7 +138,13 @@ const FIELDS: Readonly<Record<SessionEvent["kind"], z.ZodRawShape>> = {
   },
   figure: { text, isPredicted: z.boolean().optional(), guess: text.optional() },
   weakest: { box: text, step: z.object({ request: text, from: text, text }).optional() },
-  closed: { outcome: z.enum(OUTCOMES), text, quote: text.optional() },
+  closed: {
+    outcome: z.enum(OUTCOMES),
+    text,
+    quote: text.optional(),
+    unsettled: z.enum(["blocked", "left"]).optional(),
+  },
+  result: { entry: text, isSettled: z.boolean(), text },
   remark: { text, isQuestion: z.boolean().optional(), offers, figures },
   placed: placing,
   unplaced: placing,

@@ -27,12 +27,26 @@ export interface Probe {
   readonly boxes: readonly string[];
   /** The boxes that it offers, for a prediction or a deep dive. */
   readonly choices?: readonly string[];
+  /** If it asks for the weakest box or step: where the design breaks, before the answer can repair it. */
+  readonly failures?: readonly FailurePlace[];
   readonly hint: string;
   readonly worked: string;
   /** If it is settled by an answer: the points of a good one, which the candidate checks theirs against. */
   readonly points?: readonly string[];
   /** The skill that it tests, such as `caching`. */
   readonly skill?: string;
+}
+
+/** A failure, and where on the board it is. */
+export interface FailurePlace {
+  readonly headline: string;
+  /** The ID of its request, or "". */
+  readonly request: string;
+  /** Where its step begins, if it is at a step. */
+  readonly from?: string | undefined;
+  readonly box?: string | undefined;
+  /** All the boxes that it names. A dual write is placed at its second write, and names the box of its first. */
+  readonly names: readonly string[];
 }
 
 /** The question with its lettered options, as the interviewer says it. */

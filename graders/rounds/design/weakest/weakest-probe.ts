@@ -4,6 +4,7 @@ import type { OwnDesign } from "../own-design.ts";
 import { isChallenge } from "../posed-challenges.ts";
 import type { Probe } from "../probes/probe.ts";
 import type { Session } from "../session.ts";
+import { failurePlace } from "./failure-place.ts";
 
 /** Asks a senior or staff candidate where their design is weakest: once it is drawn, and before any failure is named. */
 export function weakestProbe(session: Session, design: OwnDesign): Probe | undefined {
@@ -13,12 +14,14 @@ export function weakestProbe(session: Session, design: OwnDesign): Probe | undef
   const item = entry?.challenge === undefined ? entry?.items[0] : undefined;
   if (item !== undefined && isAboutMeaning(item)) return undefined;
   const boxes = design.blueprint.design.boxes.filter(({ kind }) => kind !== "client");
+  const items = design.agenda.flatMap((it) => it.items);
   return {
     key: "weakest",
     topic: "weakest",
     ask: "You lead the deep dive. Which box or step of your design is the weakest, and why?",
     boxes: [],
     choices: boxes.map(({ name }) => name),
+    failures: items.flatMap(({ failure }) => (failure === undefined ? [] : failurePlace(failure))),
     hint: "Look for the busiest box, for two requests that change one row, and for a crash between two writes.",
     worked: "",
   };

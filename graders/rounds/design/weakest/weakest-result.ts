@@ -1,10 +1,10 @@
-import type { Failure } from "../../../designs/review/agenda/failures.ts";
-import { stringParams } from "../../../designs/text/diagnostic.ts";
 import { asSentence } from "../../../designs/text/phrases.ts";
+import type { FailurePlace } from "../probes/probe.ts";
 import type { RoundScore } from "../report/score-round.ts";
 import { sheetAgenda } from "../report/sheet-agenda.ts";
 import type { WeakestPick } from "../session-event.ts";
 import type { Session } from "../session.ts";
+import { failurePlace, isPicked } from "./failure-place.ts";
 
 /** Whether the candidate knew where their first design was weakest. */
 export interface WeakestResult {
@@ -27,11 +27,17 @@ export function weakestResult(session: Session, score: RoundScore): WeakestResul
   }
   const failures = sheetAgenda(system, sheets.first, first)
     .filter(({ isOptional }) => isOptional !== true)
-    .flatMap(({ items }) => items.flatMap((it) => (it.kind === "failure" && it.failure) || []));
+    .flatMap(({ items }) => items.flatMap((it) => (it.kind === "failure" && it.failure) || []))
+    .map(failurePlace);
+  // The answer often comes with a repair, which then is part of the first design.
+  const whenAsked = events.flatMap((it) => (it.kind === "probe" && it.probe.failures) || []);
   const picked = `You picked ${pickText(pick)} as your weakest`;
-  const found = failures.find((failure) => isAt(failure, pick));
+  const found = [...failures, ...whenAsked].find((failure) => isPicked(failure, pick));
   if (found !== undefined)
-    return { state: "right", text: `${picked}, and it did fail: ${asSentence(found.headline)}` };
+    return {
+      state: "right",
+      text: `${picked}, and you were right. As first drawn: ${asSentence(found.headline)}`,
+    };
   const [worst] = failures;
   if (worst === undefined)
     return { state: "no-failure", text: `${picked}. kata found no failure in your first design.` };
@@ -41,20 +47,11 @@ export function weakestResult(session: Session, score: RoundScore): WeakestResul
   };
 }
 
-function isAt({ place, request, finding }: Failure, { box, step }: WeakestPick): boolean {
-  // A dual write is placed at its second write, and names the box of its first.
-  const isNamed = place.box === box || stringParams(finding).includes(box);
-  if (step === undefined) return isNamed || place.arrow?.from === box;
-  if (place.arrow === undefined) return place.box === box || place.box === step.from;
-  const isSameRequest = request === "" || request === step.request;
-  return isNamed && isSameRequest && place.arrow.from === step.from;
-}
-
 function pickText({ box, step }: WeakestPick): string {
   return step === undefined ? box : `the step from ${step.from} to ${box}`;
 }
 
-function placeText({ place: { box, arrow } }: Failure): string {
-  if (arrow !== undefined) return ` at the step from ${arrow.from} to ${arrow.to}`;
+function placeText({ from, box }: FailurePlace): string {
+  if (from !== undefined) return ` at the step from ${from} to ${box}`;
   return box === undefined ? "" : ` at ${box}`;
 }
