@@ -10,6 +10,7 @@ import type { Diagnostic } from "../../../designs/text/diagnostic.ts";
 import { asSentence } from "../../../designs/text/phrases.ts";
 import type { OwnDesign } from "../own-design.ts";
 import { requestName, sentences } from "../probes/spoken-words.ts";
+import { type Blocker, blockerOf } from "./blocker.ts";
 import { questionIn } from "./item-options.ts";
 import { definitionOf } from "./open-entry.ts";
 
@@ -71,24 +72,34 @@ export function outcomeSpeech(
 ): string {
   const challenge = definitionOf(design, entry);
   if (entry?.challenge === undefined || challenge === undefined) return "That is settled.";
+  const blocker = blockerOf(design.agenda, entry);
+  if (blocker !== undefined) return blockedSpeech(design, blocker);
   if (entry.state !== "passed") {
     const news = entry.challenge.reasons.filter(({ rule }) => rule !== "challenge-left-out");
     const reasons = inOwnWords(design.blueprint, news).map(statementOf);
     const verdict =
       entry.state === "on-your-word"
-        ? "I cannot verify that, so I take your word."
+        ? "I cannot test this part of your drawing, so it stays unverified."
         : "I cannot test that yet.";
     return sentences(verdict, ...new Set(reasons));
   }
   const untested = design.report.design && leftToExplain(challenge, design, design.report.design);
   const verdict = untested
-    ? "That challenge passes, as far as I can test it."
-    : "That challenge passes.";
+    ? "Your drawing passes this challenge, as far as I can test it."
+    : "Your drawing passes this challenge.";
   const used = techniqueUsed(design, challenge);
   if (used === undefined || (broken && techniqueUsed(broken, challenge)?.name === used.name))
     return verdict;
   const { name, route, hop } = used;
   return `${verdict} The technique: ${name}, in ${requestName(route)}, at the step from ${hop.from.name} to ${hop.to.name}.`;
+}
+
+function blockedSpeech(design: OwnDesign, { entry, item }: Blocker): string {
+  const { failure, place } = item;
+  const where = place.box === undefined ? "" : `, at ${place.box}`;
+  const what =
+    item.kind === "failure" && failure ? asSentence(failure.headline) : itemSpeech(design, item);
+  return `I cannot test that until “${entry.title}” is settled${where}. ${what} You get the result then.`;
 }
 
 /** The result of the test that a twist with new numbers announces. */

@@ -11,6 +11,8 @@ import type { Session } from "../session.ts";
 import { itemSpeech } from "./entry-speech.ts";
 import { definitionOf, isWaiting, takesExplanation } from "./open-entry.ts";
 
+const HOW_HANDLED = "Tell me briefly how your design handles that.";
+
 /** The entries that have yet to be posed, in order. A challenge that waits for another entry comes after it. */
 export function unposedEntries({ probed }: Session, { agenda }: OwnDesign): AgendaEntry[] {
   return agenda
@@ -91,11 +93,21 @@ function entryProbe(
     const isLeftOut = takesExplanation(entry) && entry.state !== "on-your-word";
     const ask = isLeftOut
       ? "You did not have to draw that. Explain how you would handle it, or trace it."
-      : "Tell me briefly how your design handles that.";
+      : HOW_HANDLED;
     return { ...probe, topic: isLeftOut ? "silence" : "talk", ask: sentences(scene, ask) };
   }
   const said = itemSpeech(design, item);
-  if (item.kind !== "failure") return { ...probe, topic: "silence", ask: sentences(scene, said) };
+  // Only an assistant can hear whether a senior candidate finds the failure alone.
+  const isCandidateFirst =
+    session.isAssisted &&
+    session.setup.level !== "mid" &&
+    challenge !== undefined &&
+    item.failure !== undefined &&
+    !session.probed.has(`entry.${entry.id}`);
+  const question = isCandidateFirst
+    ? { ask: sentences(scene, HOW_HANDLED), figure: said }
+    : { ask: sentences(scene, said) };
+  if (item.kind !== "failure") return { ...probe, topic: "silence", ...question };
   const weakness = {
     ...probe,
     topic: "weakness",
@@ -113,7 +125,7 @@ function entryProbe(
   );
   const guess = prediction(sentences(scene, advice.scene), check, verdict, boxes);
   return guess.choices === undefined || isKnown
-    ? { ...weakness, ask: sentences(scene, said) }
+    ? { ...weakness, ...question }
     : { ...weakness, ...guess, figure: said };
 }
 

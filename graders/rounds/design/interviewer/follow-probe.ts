@@ -1,8 +1,10 @@
+import type { AgendaEntry } from "../../../designs/review/agenda/agenda.ts";
 import { itemSpeech, outcomeSpeech, twistSpeech } from "../challenges/entry-speech.ts";
-import { openEntry, takesExplanation } from "../challenges/open-entry.ts";
+import { isWaiting, openEntry, takesExplanation } from "../challenges/open-entry.ts";
 import { unposedEntries } from "../challenges/pose-entry.ts";
 import { gradeNow } from "../grade-round.ts";
 import { ownDesign } from "../own-design.ts";
+import { sentences } from "../probes/spoken-words.ts";
 import type { Due, UntimedEvent } from "../session-event.ts";
 import type { OpenProbe, Session } from "../session.ts";
 import type { SheetView } from "../sheet-view.ts";
@@ -11,6 +13,7 @@ import { isAboutRight } from "./next-probe.ts";
 /** How long the interviewer waits in silence: for a prediction, for a change, for more of an answer, and when time is short. */
 const PATIENCE_MS = { prediction: 90_000, change: 240_000, moreTalk: 30_000, hurried: 60_000 };
 const MIN_CHALLENGE_MS = 120_000;
+const NOT_JUDGED = "I cannot judge what you said: compare it with our answer in the report.";
 
 /** What happens next to the open question if the candidate says nothing. */
 export function dueForProbe(session: Session, open: OpenProbe, sheet: SheetView, now: number): Due {
@@ -46,9 +49,18 @@ export function moveOn(session: Session, open: OpenProbe, sheet: SheetView): Unt
   const design = isTalk ? ownDesign(session, sheet) : undefined;
   if (design && probe.key === "twist" && Object.keys(session.change?.set ?? {}).length > 0)
     return { kind: "closed", outcome, text: twistSpeech(design) };
-  const entry = design?.agenda.find(({ id, items }) => id === probe.entry && items.length === 0);
-  const plain = outcome === "answered" ? "Thank you." : "Let's leave that open, and move on.";
-  return { kind: "closed", outcome, text: design && entry ? outcomeSpeech(design, entry) : plain };
+  const entry = design?.agenda.find(({ id }) => id === probe.entry);
+  if (design === undefined || entry === undefined || entry.items.length > 0) {
+    const text = outcome === "answered" ? NOT_JUDGED : "Let's leave that open, and move on.";
+    const isUnsolved = probe.entry !== undefined;
+    return { kind: "closed", outcome, text, ...(isUnsolved && { unsettled: "left" }) };
+  }
+  const text = sentences(outcome === "answered" && NOT_JUDGED, outcomeSpeech(design, entry));
+  return { kind: "closed", outcome, text, ...ifBlocked(entry) };
+}
+
+function ifBlocked(entry: AgendaEntry | undefined): { unsettled?: "blocked" } {
+  return entry?.challenge !== undefined && isWaiting(entry) ? { unsettled: "blocked" } : {};
 }
 
 /** The candidate says that the worksheet is ready for another look. */
@@ -82,7 +94,7 @@ export function settle(
     probe.entry === undefined
       ? "Let me look at your worksheet again."
       : outcomeSpeech(design, entry, broken);
-  return { kind: "closed", outcome: "fixed", text };
+  return { kind: "closed", outcome: "fixed", text, ...ifBlocked(entry) };
 }
 
 /** Shows the figure, and says whether the box was the right prediction. A box that was not offered is none. */

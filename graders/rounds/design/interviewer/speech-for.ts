@@ -46,6 +46,7 @@ export function speechFor(session: Session, event: SessionEvent): Speech[] {
       return spoken("Interviewer:", event.probe.ask);
     case "figure":
     case "closed":
+    case "result":
     case "deep-dive":
     case "remark":
     case "placed":
