@@ -3,6 +3,8 @@ import { Section } from "../../graders/designs/index.ts";
 import {
   type Session,
   SPEAKERS,
+  type Turn,
+  turnEvent,
   unsourcedFigures,
   type UntimedEvent,
 } from "../../graders/rounds/index.ts";
@@ -11,25 +13,17 @@ import { Round } from "./round.ts";
 import { paragraphs, type Tool } from "./tool.ts";
 
 const Message = z.string().trim().max(10_000).optional();
+/** The interviewer's rules explain these once, since six tools list them. */
 const Carried = z.object({
-  youSaid: Message.describe(
-    "In a mock interview: your last message, word for word, if not yet recorded",
-  ),
-  candidateSaid: Message.describe("In a mock interview: their whole new message, word for word"),
-  section: Section.shape.id
-    .optional()
-    .describe("Set this whenever the conversation moves to another topic"),
+  youSaid: Message,
+  candidateSaid: Message,
+  question: z.int().min(0).max(1000).optional(),
+  section: Section.shape.id.optional(),
 });
 type Carried = z.infer<typeof Carried>;
 
 /** The turn that `record_turn` itself adds, after those that it carries. */
 const OwnTurn = z.object({ speaker: z.enum(SPEAKERS), text: z.string() });
-
-interface Turn {
-  readonly kind: "turn";
-  readonly speaker: (typeof SPEAKERS)[number];
-  readonly text: string;
-}
 
 /** Lets a tool's call carry the latest turns of a round. They are recorded first, and stay even if the tool refuses. */
 export function carryingTurns(tool: Tool): Tool {
@@ -37,12 +31,18 @@ export function carryingTurns(tool: Tool): Tool {
     ...tool,
     input: tool.input.extend(Carried.shape),
     async run(call, sent) {
-      const { youSaid, candidateSaid, section, ...input } = sent;
+      const { youSaid, candidateSaid, section, question, ...rest } = sent;
+      const carriesTurns = Boolean(youSaid || candidateSaid);
+      // Without carried turns, the number is about the turn of `record_turn` itself.
+      const input =
+        carriesTurns || !("question" in tool.input.shape) ? rest : { ...rest, question };
       const isAboutRound = !input["worksheet"] && !input["kata"];
-      if (!isAboutRound || !(youSaid || candidateSaid || section))
-        return await tool.run(call, input);
+      if (!isAboutRound || !(carriesTurns || section)) return await tool.run(call, input);
       const { open } = await call.workspace.rounds.overview();
-      if (open?.format !== "design") return await tool.run(call, input);
+      if (open?.format !== "design") {
+        if (candidateSaid) call.warn("No interview is under way, so this turn is not recorded.");
+        return await tool.run(call, input);
+      }
       const round = await Round.underWay(call);
       const correction = await record(round, Carried.parse(sent), OwnTurn.safeParse(input).data);
       if (correction !== undefined) call.warn(correction);
@@ -55,29 +55,38 @@ export function carryingTurns(tool: Tool): Tool {
 /** Returns what the assistant has to take back, since a message that was sent can no longer be refused. */
 async function record(
   round: Round,
-  { youSaid = "", candidateSaid = "", section }: Carried,
-  following: z.infer<typeof OwnTurn> | undefined,
+  carried: Carried,
+  following: Turn | undefined,
 ): Promise<string | undefined> {
   const { session, sheet } = round;
+  const { youSaid = "", candidateSaid = "" } = carried;
   const sent: Turn[] = [
-    { kind: "turn", speaker: "interviewer", text: youSaid },
-    { kind: "turn", speaker: "candidate", text: candidateSaid },
+    { speaker: "interviewer", text: youSaid },
+    { speaker: "candidate", text: candidateSaid },
   ];
   const said = sent.filter(({ text }) => text !== "");
   const isRepeatedCall =
-    following !== undefined &&
-    unrecorded(session, [...said, { kind: "turn", ...following }]).length === 0;
+    following !== undefined && unrecorded(session, [...said, following]).length === 0;
   const turns = isRepeatedCall ? [] : unrecorded(session, said);
   const own = turns.filter(({ speaker }) => speaker === "interviewer");
-  const heard = turns.filter(({ speaker }) => speaker === "candidate");
   const figures = own.flatMap(({ text }) => unsourcedFigures(session, sheet.text, text));
-  const events: UntimedEvent[] = [...own];
-  if (session.isPaused && heard.length > 0) events.push({ kind: "continued" });
-  if (section !== undefined && section !== session.section.id)
-    events.push({ kind: "section", id: section });
-  await round.log([...events, ...heard]);
+  await round.log(eventsOf(session, turns, carried));
   if (figures.length === 0) return undefined;
   return `Your last message gave ${figures.join(" and ")}, which neither kata nor the candidate gave. Take that back in your next message. Send a message with a number through record_turn first.`;
+}
+
+/** Each event must be applied before the next is taken. */
+function* eventsOf(
+  session: Session,
+  turns: readonly Turn[],
+  { question, section }: Carried,
+): Generator<UntimedEvent> {
+  for (const turn of turns) {
+    if (session.isPaused && turn.speaker === "candidate") yield { kind: "continued" };
+    yield turnEvent(session, turn, question);
+  }
+  if (section !== undefined && section !== session.section.id)
+    yield { kind: "section", id: section };
 }
 
 /** Leaves out the turns that the log already ends with: an assistant repeats them after a refusal. */

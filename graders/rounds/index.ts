@@ -22,7 +22,7 @@ export {
 export { Dictation } from "./design/assisted/dictation.ts";
 export { drawnFrom } from "./design/drawn-from.ts";
 export { drawDictation, type DrawnDictation } from "./design/assisted/draw-dictation.ts";
-export { candidateText } from "./design/assisted/quotations.ts";
+export { candidateText, findQuote, wordsOf } from "./design/assisted/quotations.ts";
 export { refusal } from "./design/assisted/refusal.ts";
 export { unquotedSentences } from "./design/assisted/unquoted-sentences.ts";
 export { changedSteps, withReadableLabels } from "./design/assisted/readable-steps.ts";
@@ -98,6 +98,7 @@ export { isAboutRight, unaskedSilence } from "./design/interviewer/next-probe.ts
 export { weakPoints } from "./design/probes/weak-points.ts";
 export { type DiscussionQuestion, selfRating } from "./design/report/discussion.ts";
 export { pickWeakest, stepPick, stepsAt } from "./design/weakest/pick-weakest.ts";
+export { type Turn, turnEvent } from "./design/assisted/turn-events.ts";
 export { weakestProbe } from "./design/weakest/weakest-probe.ts";
 export { isWhy } from "./design/probes/why/next-discussion.ts";
 export { questionIn, tickedQuestionId } from "./design/challenges/item-options.ts";
@@ -128,6 +129,7 @@ export {
   type SessionSetup,
   SPEAKERS,
   type UntimedEvent,
+  type WeakestPick,
 } from "./design/session-event.ts";
 export {
   appendSessionEvent,

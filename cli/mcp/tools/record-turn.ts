@@ -2,6 +2,7 @@ import { z } from "zod";
 import {
   refusal,
   SPEAKERS,
+  turnEvent,
   unsourcedFigures,
   type UntimedEvent,
 } from "../../../graders/rounds/index.ts";
@@ -18,18 +19,16 @@ export const RECORD_TURN = defineTool({
   name: "record_turn",
   title: "Record a turn",
   description:
-    "Records one message of the interview, word for word. Call it before you send a message that has a number: it is refused if neither kata nor the candidate gave that number. Other turns can ride on any call of the interview, as `youSaid` and `candidateSaid`. Returns the clock.",
+    "Records one message, word for word. Call it before you send a message with a number, which kata or the candidate must have given.",
   input: z.strictObject({
     speaker: z.enum(SPEAKERS),
     text: z.string().trim().min(1).max(10_000),
-    pause: z
-      .boolean()
-      .optional()
-      .describe("Only if the candidate asks for a break: stops the clock until their next turn"),
+    pause: z.boolean().optional().describe("The candidate asks for a break"),
+    question: z.int().optional(),
   }),
   isReadOnly: false,
   tellsClock: true,
-  async run(call, { speaker, text, pause }) {
+  async run(call, { speaker, text, pause, question }) {
     const round = await Round.underWay(call);
     const { session, sheet } = round;
     const figures = speaker === "interviewer" ? unsourcedFigures(session, sheet.text, text) : [];
@@ -44,7 +43,7 @@ export const RECORD_TURN = defineTool({
     const events: UntimedEvent[] = [];
     if (session.isPaused && speaker === "candidate") events.push({ kind: "continued" });
     if (pause === true) events.push({ kind: "paused" });
-    if (!isRepeat) events.push({ kind: "turn", speaker, text });
+    if (!isRepeat) events.push(turnEvent(session, { speaker, text }, question));
     await round.log(events);
     return `${NEXT[speaker]} ${clockLine(session)}`;
   },

@@ -69,7 +69,10 @@ describe("the conversation", () => {
     const handed = [{ kind: "handover", to: "assistant" } as const, ...asked("Why?")];
     const unheard = debriefOf(withEvents([...handed, { kind: "done" }]), SOUND);
     expect([unheard.unanswered, unheard.discussion]).toEqual([[], []]);
-    const heard = withEvents([...handed, { kind: "turn", speaker: "interviewer", text: "Why?" }]);
+    const said = (text: string) => ({ kind: "turn", speaker: "interviewer", text }) as const;
+    expect(debriefOf(withEvents([...handed, said("Time is up.")]), SOUND).unanswered).toEqual([]);
+    const left = { kind: "closed", outcome: "left", text: "" } as const;
+    const heard = withEvents([...handed, said("Why?"), left]);
     expect(debriefOf(heard, SOUND).unanswered).toEqual(["Why?"]);
   });
 

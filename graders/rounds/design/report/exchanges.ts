@@ -21,53 +21,61 @@ export function exchangesOf({ events }: Pick<Session, "events">): {
   exchanges: Exchange[];
   others: SessionEvent[];
 } {
-  const exchanges: Exchange[] = [];
+  /** By number, from 1. Undefined for a question that does not count. */
+  const numbered: (Exchange | undefined)[] = [undefined];
+  const handedToAssistant = new Set<Exchange>();
   const others: SessionEvent[] = [];
   let current: Exchange | undefined;
+  let isAssisted = false;
   for (const event of events) {
     const { kind } = event;
-    const staysOpen = current?.probe !== undefined && current.probe.topic !== "estimate";
+    if (kind === "handover") isAssisted = event.to === "assistant";
+    const staysOpen =
+      isAssisted || (current?.probe !== undefined && current.probe.topic !== "estimate");
     if (kind === "twist" || (kind === "section" && !staysOpen)) current = undefined;
-    if (kind === "probe" && event.probe.topic === "choice") {
+    if (kind === "probe" || kind === "follow-up") {
       // Picking a topic has no right answer to compare with.
-      current = undefined;
-    } else if (kind === "probe" || kind === "follow-up") {
-      current = begin(event);
-      exchanges.push(current);
-    } else {
-      (current === undefined || kind === "question" || kind === "section"
-        ? others
-        : current.events
-      ).push(event);
+      current = kind === "probe" && event.probe.topic === "choice" ? undefined : begin(event);
+      numbered.push(current);
+      if (current !== undefined && isAssisted) handedToAssistant.add(current);
+      continue;
     }
-
+    const isFiled = kind === "turn" && event.question !== undefined;
+    const owner = isFiled ? numbered[event.question ?? 0] : current;
+    const isAside = kind === "question" || kind === "section";
+    (owner === undefined || isAside ? others : owner.events).push(event);
     // It came from an assistant's wrong drawing.
     if (kind === "closed" && event.outcome === "withdrawn" && current !== undefined)
-      exchanges.pop();
+      numbered[numbered.length - 1] = undefined;
     if (kind === "closed") current = undefined;
   }
-  if (current !== undefined && wasNeverAsked(current, events)) exchanges.pop();
-  return { exchanges, others };
+  const exchanges = numbered.filter((it) => it !== undefined);
+  return {
+    exchanges: exchanges.filter((it) => !handedToAssistant.has(it) || wasAsked(it)),
+    others,
+  };
 }
 
-/** kata hands an assistant its next question at once, and the round can end before the candidate hears it. */
-function wasNeverAsked(last: Exchange, all: readonly SessionEvent[]): boolean {
-  const isAssisted = all.findLast((it) => it.kind === "handover")?.to === "assistant";
-  const signs = ["turn", "note", "hint", "drawn", "handover"];
-  return isAssisted && !last.events.some(({ kind }) => signs.includes(kind));
+/** kata hands an assistant its next question at once, and the candidate may never hear it. */
+function wasAsked({ probe, events }: Exchange): boolean {
+  const has = (...kinds: string[]): boolean => events.some(({ kind }) => kinds.includes(kind));
+  if (repliesIn(events).length > 0 || has("hint", "drawn", "handover")) return true;
+  // A message without a reply, at the end of the interview, may be no more than a goodbye.
+  return has("closed") && (probe !== undefined || has("turn"));
 }
 
-/** All that the candidate said in these events. */
+/** All that the candidate said in these events, and the earlier words for which a question was skipped. */
 export function repliesIn(events: readonly SessionEvent[]): string[] {
-  return events.flatMap((event) =>
-    event.kind === "note" || (event.kind === "turn" && event.speaker === "candidate")
-      ? event.text
-      : [],
-  );
+  return events.flatMap((event) => {
+    if (event.kind === "closed") return event.quote ?? [];
+    const isCandidate =
+      event.kind === "note" || (event.kind === "turn" && event.speaker === "candidate");
+    return isCandidate ? event.text : [];
+  });
 }
 
 export function hasAnswer(events: readonly SessionEvent[]): boolean {
-  return events.some(isAnswer);
+  return events.some((it) => isAnswer(it) || (it.kind === "closed" && it.outcome === "skipped"));
 }
 
 function begin(event: SessionEvent & { readonly kind: "probe" | "follow-up" }): Exchange {

@@ -1,12 +1,11 @@
 import { toTenth } from "../../../designs/review/points/mark.ts";
-import type { SessionEvent } from "../session-event.ts";
 import type { Session } from "../session.ts";
 import { changeText, clockText, titleOf } from "../speech.ts";
 import { conversationPart, opinionParts, sourcesPart } from "./assistant-parts.ts";
 import { compareDesigns } from "./compare-designs.ts";
-import { type DiscussionQuestion, discussionOf } from "./discussion.ts";
-import { type Exchange, exchangesOf } from "./exchanges.ts";
-
+import { discussionOf } from "./discussion.ts";
+import { exchangeBlocks, noteLines } from "./exchange-blocks.ts";
+import { exchangesOf } from "./exchanges.ts";
 import type { ReportPart } from "./report-part.ts";
 import type { RoundScore } from "./score-round.ts";
 
@@ -116,57 +115,4 @@ function timePart({ events: [started], plan: replanned, usedMs, totalMs }: Sessi
     title: "Time",
     blocks: [{ head: ["section", "planned", "used", "over"], rows }, ...notes],
   };
-}
-
-function exchangeBlocks(
-  { at, ask, worked, probe, events }: Exchange,
-  previous: Exchange | undefined,
-  discussed: DiscussionQuestion | undefined,
-): ReportPart["blocks"] {
-  const yours = events.flatMap((event) => {
-    if (event.kind === "figure") return [`(${event.text})`];
-    if (event.kind === "turn") return event.speaker === "candidate" ? [event.text] : [];
-    const isOnSheet =
-      event.kind === "closed" &&
-      event.outcome === "fixed" &&
-      !events.some(({ kind }) => kind === "spoken");
-    return isOnSheet ? ["(You settled it on your worksheet.)"] : noteLines(event);
-  });
-  // A question about what the candidate meant has no answer of ours.
-  const columns = worked === "" || probe?.key.startsWith("exact") === true ? 1 : 2;
-  return [
-    `${clockText(at)} ${ask}`,
-    {
-      head: ["your answer", "a worked answer"].slice(0, columns),
-      rows: [
-        [yours.join("\n") || "(none)", previous?.worked === worked ? "As above." : worked].slice(
-          0,
-          columns,
-        ),
-      ],
-    },
-    ...(discussed === undefined ? [] : ratingBlocks(discussed)),
-  ];
-}
-
-function ratingBlocks({ points, made }: DiscussionQuestion): ReportPart["blocks"] {
-  if (made === undefined) return [];
-  const items = points.map((point, at) => `${made.includes(at) ? "Made" : "Missed"}: ${point}`);
-  return [`Self-rated: ${made.length} of ${points.length}`, { items }];
-}
-
-function noteLines(event: SessionEvent): string[] {
-  switch (event.kind) {
-    case "note":
-      return [`${event.tag === undefined ? "" : `(${event.tag}) `}${event.text}`];
-    case "question":
-      if (event.answer === "") return [event.text];
-      return [`${event.text} Answer: ${event.answer.replaceAll("\n", " ")}`];
-    case "hint":
-      return [`(Hint: ${event.text})`];
-    case "section":
-      return event.skipped === true ? [`skipped to ${titleOf(event.id)}`] : [];
-    default:
-      return [];
-  }
 }

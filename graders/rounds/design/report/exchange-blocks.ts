@@ -1,0 +1,77 @@
+import { candidateText } from "../assisted/quotations.ts";
+import type { SessionEvent } from "../session-event.ts";
+import { clockText, titleOf } from "../speech.ts";
+import type { DiscussionQuestion } from "./discussion.ts";
+import type { Exchange } from "./exchanges.ts";
+import type { ReportPart } from "./report-part.ts";
+
+/** A question with the candidate's answer beside ours. */
+export function exchangeBlocks(
+  { at, ask, worked, probe, events }: Exchange,
+  previous: Exchange | undefined,
+  discussed: DiscussionQuestion | undefined,
+): ReportPart["blocks"] {
+  const yours = answerLines(events);
+  // A question about what the candidate meant has no answer of ours.
+  const columns = worked === "" || probe?.key.startsWith("exact") === true ? 1 : 2;
+  return [
+    `${clockText(at)} ${ask}`,
+    {
+      head: ["your answer", "a worked answer"].slice(0, columns),
+      rows: [
+        [yours.join("\n") || "(none)", previous?.worked === worked ? "As above." : worked].slice(
+          0,
+          columns,
+        ),
+      ],
+    },
+    ...(discussed === undefined ? [] : ratingBlocks(discussed)),
+  ];
+}
+
+/** Each reply follows the words that it answers, since an interviewer asks more than the question's first line. */
+function answerLines(events: readonly SessionEvent[]): string[] {
+  const lines: string[] = [];
+  const isSpoken = events.some(({ kind }) => kind === "spoken");
+  const isAssisted = events.some(({ kind }) => kind === "turn");
+  let asked: string | undefined;
+  for (const event of events) {
+    const said = candidateText(event);
+    if (said !== "" && asked !== undefined) {
+      lines.push(`(Interviewer: ${asked})`);
+      asked = undefined;
+    }
+    if (event.kind === "turn" && event.speaker === "interviewer") asked = event.text;
+    else if (event.kind === "turn") lines.push(said);
+    else if (event.kind === "remark" && !isAssisted) asked = event.text;
+    else if (event.kind === "figure" && !isAssisted) lines.push(`(${event.text})`);
+    else if (event.kind === "closed" && event.quote !== undefined)
+      lines.push(`(Not asked, since you had said: "${event.quote}")`);
+    else if (event.kind === "closed" && event.outcome === "fixed" && !isSpoken)
+      lines.push(event.unsettled ? `(${event.text})` : "(You settled it on your worksheet.)");
+    else lines.push(...noteLines(event));
+  }
+  return lines;
+}
+
+function ratingBlocks({ points, made }: DiscussionQuestion): ReportPart["blocks"] {
+  if (made === undefined) return [];
+  const items = points.map((point, at) => `${made.includes(at) ? "Made" : "Missed"}: ${point}`);
+  return [`Self-rated: ${made.length} of ${points.length}`, { items }];
+}
+
+export function noteLines(event: SessionEvent): string[] {
+  switch (event.kind) {
+    case "note":
+      return [`${event.tag === undefined ? "" : `(${event.tag}) `}${event.text}`];
+    case "question":
+      if (event.answer === "") return [event.text];
+      return [`${event.text} Answer: ${event.answer.replaceAll("\n", " ")}`];
+    case "hint":
+      return [`(Hint: ${event.text})`];
+    case "section":
+      return event.skipped === true ? [`skipped to ${titleOf(event.id)}`] : [];
+    default:
+      return [];
+  }
+}
