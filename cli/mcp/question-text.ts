@@ -1,11 +1,13 @@
-import { statementOf } from "../../graders/designs/index.ts";
+import { readBoard, statementOf } from "../../graders/designs/index.ts";
 import {
+  canSkip,
   type ChoiceQuestion,
   choiceQuestions,
   gradeNow,
   isWhy,
   numberedSteps,
   openEntry,
+  ownDesign,
   questionIn,
   stepInQuestion,
   tickedQuestionId,
@@ -15,29 +17,34 @@ import {
 import type { Round } from "./round.ts";
 import { bulletList, paragraphs } from "./tool.ts";
 
-const YOUR_LEAD =
-  "You lead this part. Ask one or two questions of your own about what they say: a number behind a claim, the price, or when the alternative would win. Call next_question only after that.";
+const FOLLOW_UP =
+  "If their answer is vague, has no cost or has a false claim, follow up on that before you call next_question.";
+const SKIP =
+  "If they have already explained this, do not ask: call next_question now, with their words as `explained`.";
 const GIVING_UP = "If they pass, or have failed twice, call next_question with leaveOpen.";
 
 /** The question to ask now, and how to go on. A probe's hint and worked answer never come out here. */
 export function questionText(round: Round): string {
-  const { open, followUp, events } = round.session;
-  if (open === undefined) {
-    const scripted = events.findLast((event) => event.kind === "follow-up");
-    return followUp?.isAnswered === false
-      ? `A follow-up, which is not scored: ${scripted?.ask}\nFit it to what is on the board. Discuss their answer, then call next_question. If they pass, call it with leaveOpen.`
-      : "kata has no further question. Let the candidate sum up, then call finish_round.";
-  }
+  const { open, followUp, events, questionNumber } = round.session;
+  if (open !== undefined) return `Question ${questionNumber}. ${probeText(round, open)}`;
+  if (followUp?.isAnswered !== false)
+    return "kata has no further question. Let the candidate sum up, then call finish_round.";
+  const scripted = events.findLast((event) => event.kind === "follow-up");
+  return `Question ${questionNumber}. A follow-up, which is not scored: ${scripted?.ask}\nFit it to what is on the board. ${SKIP} ${FOLLOW_UP} If they pass, call it with leaveOpen.`;
+}
+
+function probeText(round: Round, open: OpenProbe): string {
+  const { session, sheet } = round;
   const { probe, isPredicting } = open;
-  if (isPredicting)
-    return `Ask for a prediction: ${probe.ask}\nkata shows what happens once you have recorded their answer and called next_question${probe.choices === undefined ? "" : " with predictedBox"}. Draw any fix only after that.`;
-  const asked = openEntry(round.session, round.sheet);
+  if (probe.topic === "weakest") return weakestText(round, open);
+  if (isPredicting && probe.choices !== undefined)
+    return `Ask for a prediction: ${probe.ask}\nRecord their answer, and call next_question with predictedBox. Draw any fix only after that.`;
+  const asked = openEntry(session, sheet);
   const diagram = asked && stepInQuestion(asked).diagram;
-  const since = events.slice(events.findLastIndex(({ kind }) => kind === "probe"));
+  const since = session.events.slice(session.events.findLastIndex(({ kind }) => kind === "probe"));
   const latest = since.findLast((event) => event.kind === "figure" || event.kind === "remark");
-  const ask = latest?.text ?? probe.ask;
   return paragraphs(
-    directions(open, ask),
+    directions(round, open, latest?.text ?? probe.ask),
     asked &&
       diagram &&
       bulletList(
@@ -54,7 +61,24 @@ export function questionText(round: Round): string {
   );
 }
 
-function directions({ probe }: OpenProbe, ask: string): string {
+function weakestText({ session, sheet }: Round, { probe, answers }: OpenProbe): string {
+  const design = ownDesign(session, sheet);
+  const steps = readBoard(sheet.text).diagrams.flatMap((diagram) =>
+    design === undefined ? [] : numberedSteps(design, diagram).map((it) => `${diagram.id} ${it}`),
+  );
+  return paragraphs(
+    answers === 0 ? `Ask, and suggest nothing: ${probe.ask}` : "Their pick is still missing.",
+    bulletList(
+      "Call next_question with the box that they name as `predictedBox`, or the step's request and number as `predictedStep`. If they name neither, send leaveOpen. The steps:",
+      steps,
+    ),
+  );
+}
+
+function directions({ session, sheet }: Round, open: OpenProbe, ask: string): string {
+  const { probe, isPredicting, answers } = open;
+  if (isPredicting)
+    return `Ask, and name no failure: ${ask}\nDraw what they add or change, then call next_question.`;
   switch (probe.topic) {
     case "estimate":
       return `Missing, or far off by the current requirements. ${ask}\nDraw their number. ${GIVING_UP}`;
@@ -62,13 +86,12 @@ function directions({ probe }: OpenProbe, ask: string): string {
       return `Not on the board yet: ${ask}\nIf the candidate has already said it, draw it now. Otherwise ask, and suggest nothing. ${GIVING_UP}`;
     case "weakness":
       return `The design breaks: ${ask}\nTell them what goes wrong for the user, in your own words, without any fix that this finding suggests. Draw their change, and call next_question to test it. ${GIVING_UP}`;
-    case "weakest":
-    case "choice":
-    case "talk":
-      if (probe.entry !== undefined)
-        return `Ask: ${ask}\nRecord their answer, then call next_question for kata's verdict.`;
-      if (isWhy(probe)) return `Ask why, in your own words: ${ask}\n${YOUR_LEAD}`;
-      return `Discuss: ${ask}\nFollow up on the price of their answer. Draw only what they decide to change now, then call next_question.`;
+    default: {
+      const skip = answers === 0 && canSkip(session, ownDesign(session, sheet)) ? `${SKIP} ` : "";
+      if (probe.entry !== undefined) return `Ask: ${ask}\n${skip}${FOLLOW_UP}`;
+      if (isWhy(probe)) return `Ask why, in your own words: ${ask}\n${skip}${FOLLOW_UP}`;
+      return `Discuss: ${ask}\nDraw only what they decide to change now. ${FOLLOW_UP}`;
+    }
   }
 }
 
@@ -109,7 +132,7 @@ export function brokenRequests({ session, sheet }: Round): string {
 function choicesText(asked: ChoiceQuestion | undefined): string {
   if (asked === undefined) return "";
   return bulletList(
-    `Question ID: ${asked.id}${asked.step === undefined ? "" : `, at ${asked.step.text}`}. Never read these choices out. Draw one, even a wrong one, only if the candidate has said every part of it. Otherwise ask once more what exactly they mean. If still none fits, say that kata cannot score their answer, and offer take_hint, which lists the choices:`,
+    `Question ID: ${asked.id}${asked.step === undefined ? "" : `, at ${asked.step.text}`}. Never read these choices out. Draw one, even a wrong one, only if the candidate has said every part of it. Otherwise ask once more what exactly they mean. If still none fits, offer a hint (take_hint lists the choices), or call next_question with leaveOpen:`,
     asked.choices.map(({ id, meaning }) => (meaning === "" ? id : `${id}: ${meaning}`)),
   );
 }

@@ -2,7 +2,7 @@
 
 export { SYSTEMS_CHAPTER, WHOLE_SYSTEM_MINUTES } from "./coding/choose-kata.ts";
 
-export { advance } from "./design/assisted/advance.ts";
+export { advance, askForWeakest, canSkip } from "./design/assisted/advance.ts";
 export { assistedTime } from "./design/assisted/assisted-time.ts";
 export { assistantOpinion, type AssistantOpinion } from "./design/assisted/assistant-opinion.ts";
 export { checkOpinion } from "./design/assisted/check-opinion.ts";

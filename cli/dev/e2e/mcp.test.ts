@@ -52,7 +52,7 @@ test("a tilde in the settings is the home folder", async () => {
 test("a whole round survives a kill, hides its answers, and keeps the opinion out of the score", async () => {
   const first = await Assistant.spawn();
   const { cwd } = first;
-  await first.call("start_round", ROUND);
+  await first.call("start_round", { ...ROUND, level: "mid" });
   await Promise.all([first.hear(PRESENTATION), first.draw(SHORTENER_DICTATION)]);
   expect(await first.call("next_question")).toContain("2: Web -> MySQL: write links");
   await first.hear("The insert fails if the code is taken.");
@@ -94,7 +94,7 @@ test("a whole round survives a kill, hides its answers, and keeps the opinion ou
   await assistant.hear("Fine, add two replicas.");
   await assistant.draw({ boxes: [{ name: "MySQL", copies: 3, quote: "add two replicas" }] });
   expect(await assistant.call("next_question")).toMatch(
-    /That challenge passes[^]*A requirement changes/,
+    /Your drawing passes this challenge[^]*A requirement changes/,
   );
   copyFileSync(assistant.roundFile("worksheet.md"), assistant.roundFile("before-twist.md"));
   const hidden = readSessionLog(assistant.roundFile("session.jsonl")).flatMap((it) =>

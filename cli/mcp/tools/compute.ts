@@ -14,11 +14,12 @@ import {
   PASS_MARK_PERCENT,
   type Scenario,
 } from "../../../graders/designs/index.ts";
-import { gradeNow, refusal, snapshot } from "../../../graders/rounds/index.ts";
+import { askForWeakest, gradeNow, refusal, snapshot } from "../../../graders/rounds/index.ts";
 import { boxLines } from "../../ui/worksheet/design-lines.ts";
 import { worksheetText } from "../../ui/worksheet/worksheet-text.ts";
 import { IncidentInput, incidentText } from "../incident-text.ts";
 import { ownWorksheet, WorksheetName } from "../own-worksheet.ts";
+import { questionText } from "../question-text.ts";
 import { Round } from "../round.ts";
 import { bulletList, defineTool, paragraphs } from "../tool.ts";
 import { WhatIf, whatIfText } from "../what-if-text.ts";
@@ -27,13 +28,11 @@ export const COMPUTE = defineTool({
   name: "compute",
   title: "Compute the design, a what-if or an incident",
   description:
-    "Pushes the peak load through the design, and returns each box's use, each request's latency and the monthly cost. Use it to test a claim. For a worksheet without a what-if, returns the findings with what is left to do, in order, or once it passes, its score and where each point was lost. With `incident`, plays the design through a failure scenario, second by second, and returns the outcome, its cause and a table over time. It never changes the design.",
+    "Tests a claim: returns each box's use, the latencies and the cost at peak, in a `whatIf`, or through an `incident` over time. For a `worksheet` alone, returns its findings.",
   input: z.strictObject({
     worksheet: WorksheetName,
-    whatIf: WhatIf.optional().describe("What differs from an ordinary peak"),
-    incident: IncidentInput.optional().describe(
-      "A failure scenario to play over time. Send {} for the problem's own incidents",
-    ),
+    whatIf: WhatIf.optional(),
+    incident: IncidentInput.optional().describe("{} plays the problem's own"),
   }),
   isReadOnly: false,
   async run(call, { worksheet, whatIf, incident }) {
@@ -43,6 +42,9 @@ export const COMPUTE = defineTool({
     if (own === undefined) {
       const round = await Round.underWay(call);
       requireOwnThinking(round);
+      await round.log(askForWeakest(round.session, round.sheet));
+      if (round.session.open?.probe.topic === "weakest")
+        return paragraphs("No figures yet: they could name a failure.", questionText(round));
       return await (incident === undefined
         ? computeRound(round, whatIf)
         : playRound(round, incident));

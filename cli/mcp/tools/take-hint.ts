@@ -9,13 +9,9 @@ export const TAKE_HINT = defineTool({
   name: "take_hint",
   title: "Take the next hint",
   description:
-    "Returns the next hint for a kata, or for the interview's current question. Every hint is counted in the user's history, so call this only when they ask for one. An interview's hint is about the last question from next_question, so if they want help with something else, say that first. Add no help of your own.",
+    "Returns the next hint for a kata, or for the last question from next_question. Hints are counted, so call it only when the user asks for one.",
   input: z.strictObject({
-    kata: z
-      .string()
-      .max(200)
-      .optional()
-      .describe("Such as lru-cache. Leave it out in an interview"),
+    kata: z.string().max(200).optional().describe("Not in an interview"),
   }),
   isReadOnly: false,
   async run(call, { kata }) {

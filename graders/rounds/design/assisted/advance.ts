@@ -1,16 +1,25 @@
+import { itemSpeech } from "../challenges/entry-speech.ts";
+import { lateResults } from "../challenges/late-results.ts";
+import { openEntry } from "../challenges/open-entry.ts";
+import { judgePrediction, lookAgain, moveOn, settle } from "../interviewer/follow-probe.ts";
 import { followUp } from "../interviewer/next-follow-up.ts";
-import { lookAgain, judgePrediction, moveOn, settle } from "../interviewer/follow-probe.ts";
 import { nextEstimate, nextInDepth } from "../interviewer/next-probe.ts";
+import { type OwnDesign, ownDesign } from "../own-design.ts";
 import { asking } from "../probes/probe.ts";
 import { twistProbe } from "../probes/write-probe.ts";
-import type { UntimedEvent } from "../session-event.ts";
+import type { UntimedEvent, WeakestPick } from "../session-event.ts";
 import type { OpenProbe, Session } from "../session.ts";
 import type { SheetView } from "../sheet-view.ts";
+import { pickWeakest } from "../weakest/pick-weakest.ts";
+import { weakestProbe } from "../weakest/weakest-probe.ts";
 
 /** What the assistant has made of the candidate's answer. */
 export interface Hearing {
-  readonly predictedBox?: string | undefined;
+  /** The box or step that the candidate named: as their weakest, or as a prediction. */
+  readonly pick?: WeakestPick | undefined;
   readonly leaveOpen?: boolean | undefined;
+  /** The candidate's earlier words that answer the open question. */
+  readonly explained?: string | undefined;
 }
 
 /**
@@ -22,37 +31,91 @@ export function* advance(
   sheet: SheetView,
   hearing: Hearing,
 ): Generator<UntimedEvent> {
-  if (session.open !== undefined) yield* followOpen(session, session.open, sheet, hearing);
+  const design = ownDesign(session, sheet);
+  if (hearing.explained !== undefined && canSkip(session, design))
+    yield { kind: "closed", outcome: "skipped", text: "", quote: hearing.explained };
+  else if (session.open !== undefined) yield* followOpen(session, session.open, sheet, hearing);
+  if (design !== undefined) yield* lateResults(session, design);
   if (session.open !== undefined) return;
   if (session.followUp?.isAnswered === false && hearing.leaveOpen !== true) return;
   yield* nextEstimate(session, sheet);
+  if (session.open === undefined) yield* askForWeakest(session, sheet);
   if (session.open === undefined) yield* nextInDepth(session, sheet);
   if (session.open === undefined && session.twist !== undefined && !session.probed.has("twist"))
     yield* asking(twistProbe(session));
   if (session.open !== undefined) return;
   if (!session.isTesting && !session.isInLastSection) yield { kind: "section", id: "deepDive" };
+  if (session.followUp !== undefined) yield closeFollowUp(session.followUp.isAnswered);
   yield* followUp(session, sheet);
+}
+
+/** The question about the weakest box or step, if it is due. It interrupts a question about what is not drawn yet. */
+export function askForWeakest(session: Session, sheet: SheetView): UntimedEvent[] {
+  const design = ownDesign(session, sheet);
+  const canAsk = session.open === undefined || session.open.probe.entry !== undefined;
+  return canAsk && design !== undefined ? asking(weakestProbe(session, design)) : [];
+}
+
+/** Whether the open question only asks for an explanation of something that works. */
+export function canSkip({ open, followUp: asked }: Session, design?: OwnDesign): boolean {
+  if (open === undefined) return asked !== undefined;
+  const { topic, key, entry, figure } = open.probe;
+  if (topic !== "talk" || key === "twist" || figure !== undefined) return false;
+  return entry === undefined || design?.agenda.find(({ id }) => id === entry)?.state === "passed";
+}
+
+function closeFollowUp(isAnswered: boolean): UntimedEvent {
+  return { kind: "closed", outcome: isAnswered ? "answered" : "left", text: "" };
 }
 
 function followOpen(
   session: Session,
   open: OpenProbe,
   sheet: SheetView,
-  { predictedBox = "", leaveOpen = false }: Hearing,
+  { pick, leaveOpen = false }: Hearing,
 ): UntimedEvent[] {
   const { probe, answers, isPredicting } = open;
   if (probe.topic === "choice") return [moveOn(session, open, sheet)];
+  if (probe.topic === "weakest") {
+    if (answers === 0) return [];
+    if (pick !== undefined) return pickWeakest(pick);
+    return leaveOpen ? [moveOn(session, open, sheet)] : [];
+  }
   const settled = settle(session, open, sheet);
-  if (isPredicting && answers > 0 && settled === undefined)
-    return [judgePrediction(open, predictedBox)];
   if (settled !== undefined) return [settled];
+  const weakest = askForWeakest(session, sheet);
+  if (weakest.length > 0) return weakest;
+  if (isPredicting) return answers === 0 ? [] : [reveal(session, open, sheet, pick)];
   // The candidate may have failed to give a detail before kata came to ask for it.
   const isDetail =
     probe.topic === "silence" ||
     (probe.topic === "estimate" && !sheet.isBlank(probe.key.slice("estimate.".length)));
   if (leaveOpen && isDetail) return [moveOn(session, open, sheet)];
-  if (answers === 0) return [];
+  if (answers === 0) return hasNewDrawing(session) ? stillOpen(session, open, sheet) : [];
   if (leaveOpen || probe.topic === "talk") return [moveOn(session, open, sheet)];
-  if (probe.topic === "estimate") return [];
-  return [lookAgain(session, open, sheet)];
+  return stillOpen(session, open, sheet);
+}
+
+function stillOpen(session: Session, open: OpenProbe, sheet: SheetView): UntimedEvent[] {
+  const { topic } = open.probe;
+  return topic === "estimate" || topic === "talk" ? [] : [lookAgain(session, open, sheet)];
+}
+
+/** Shows what goes wrong as the board is now, since the answer may have changed it. */
+function reveal(
+  session: Session,
+  open: OpenProbe,
+  sheet: SheetView,
+  pick: WeakestPick | undefined,
+): UntimedEvent {
+  const { design, item } = openEntry(session, sheet) ?? {};
+  const figure = design && item && itemSpeech(design, item);
+  const probe = figure === undefined ? open.probe : { ...open.probe, figure };
+  return judgePrediction({ ...open, probe }, pick?.box ?? "");
+}
+
+/** Whether the assistant has drawn since kata last spoke about the open question. */
+function hasNewDrawing({ events }: Session): boolean {
+  const kinds = ["drawn", "probe", "figure", "remark"];
+  return events.findLast(({ kind }) => kinds.includes(kind))?.kind === "drawn";
 }

@@ -1,0 +1,66 @@
+import { readBoard } from "../../graders/designs/index.ts";
+import {
+  canSkip,
+  findQuote,
+  ownDesign,
+  refusal,
+  stepPick,
+  type WeakestPick,
+  wordsOf,
+} from "../../graders/rounds/index.ts";
+import { isSameName, matchName } from "./match-name.ts";
+import type { Round } from "./round.ts";
+
+const MIN_QUOTE_WORDS = 4;
+
+interface Named {
+  readonly predictedBox?: string | undefined;
+  readonly predictedStep?: string | undefined;
+}
+
+/** The box or step that the candidate named, if the open question asks for one. @throws KataError `tool-refused` */
+export function pickIn(
+  { session: { open }, sheet }: Round,
+  { predictedBox, predictedStep }: Named,
+): WeakestPick | undefined {
+  const isWeakest = open?.probe.topic === "weakest";
+  if (isWeakest && predictedStep) return namedStep(sheet.text, predictedStep);
+  const isAsked = isWeakest || (open?.isPredicting === true && open.probe.choices !== undefined);
+  if (!isAsked || !predictedBox) return undefined;
+  const boxes = isWeakest
+    ? readBoard(sheet.text).boxes.map(({ name }) => name)
+    : (open.probe.choices ?? []);
+  const box = matchName(predictedBox, boxes);
+  if (boxes.includes(box)) return { box };
+  throw refusal(
+    `"${box}" was not offered`,
+    `Use one of ${boxes.join(", ")}, or leave predictedBox out.`,
+  );
+}
+
+function namedStep(sheet: string, name: string): WeakestPick {
+  const { diagrams } = readBoard(sheet);
+  const [, request = "", number] = /^(.*?)\W+(?:step\W+)?(\d+)$/i.exec(name.trim()) ?? [];
+  const diagram = diagrams.find(({ id }) => isSameName(id, request));
+  const step = diagram?.steps[Number(number) - 1];
+  if (diagram !== undefined && step !== undefined) return stepPick(diagram, step);
+  throw refusal(
+    `the board has no step "${name}"`,
+    `Send a request and the number of its step, as in "${diagrams[0]?.id} 2".`,
+  );
+}
+
+/** The words with which the assistant skips the open question. If it cannot be skipped, this says why. */
+export function explanationIn(
+  { session, sheet }: Round,
+  quote: string | undefined,
+  warn: (text: string) => void,
+): string | undefined {
+  if (!quote) return undefined;
+  if (!canSkip(session, ownDesign(session, sheet)))
+    warn("`explained` was ignored: the last question could not be skipped.");
+  else if (wordsOf(quote).length < MIN_QUOTE_WORDS || findQuote(session, quote) === undefined)
+    warn("`explained` was ignored: quote at least four recorded words of the candidate in a row.");
+  else return quote;
+  return undefined;
+}

@@ -1,0 +1,111 @@
+import { readFileSync } from "node:fs";
+import { expect, test } from "vitest";
+import { PRESENTATION, SHORTENER_DICTATION } from "../../graders/fixtures/dictated-shortener.ts";
+import { Assistant } from "../dev/e2e/assistant.ts";
+
+const quote = "my whole design";
+
+/** A shortener whose write says nothing about collisions, and whose database has one copy. */
+async function presentedAt(level: string) {
+  const assistant = await Assistant.inProcess();
+  await assistant.call("start_round", { system: "url-shortener", level });
+  await assistant.hear(PRESENTATION);
+  await assistant.draw(SHORTENER_DICTATION);
+  const answer = (candidateSaid: string, rest = {}) =>
+    assistant.call("next_question", {
+      youSaid: `Before: ${candidateSaid}`,
+      candidateSaid,
+      ...rest,
+    });
+  const report = async () => {
+    await assistant.finish();
+    return readFileSync(assistant.roundFile("report.md"), "utf8");
+  };
+  return { assistant, answer, report };
+}
+
+test("a staff candidate picks the weakest step before compute or a challenge names a failure", async () => {
+  const { assistant, answer, report } = await presentedAt("staff");
+  const asked = await assistant.call("compute", { whatIf: { lostMachines: ["MySQL"] } });
+  expect(asked).toContain("Which box or step of your design is the weakest");
+  expect(asked).not.toContain("fails without");
+  expect(await answer("The write of a new link.")).toContain("Their pick is still missing");
+  await expect(assistant.call("next_question", { predictedStep: "shorten 9" })).rejects.toThrow(
+    "no step",
+  );
+  const next = await assistant.call("next_question", { predictedStep: "Shorten, step 2" });
+  expect(next).toMatch(/give no sign[^]*Challenge 1 of 6/);
+  expect(await report()).toContain(
+    "the step from Web to MySQL as your weakest, and you were right",
+  );
+});
+
+test("a pick stays right if the answer also repairs it", async () => {
+  const { assistant, report } = await presentedAt("senior");
+  await assistant.draw({ changes: [{ line: "shorten 2: as an insert", quote }] });
+  await assistant.call("next_question");
+  await assistant.hear("MySQL has one copy, so I add two replicas.");
+  await assistant.draw({ boxes: [{ name: "MySQL", copies: 3, quote: "add two replicas" }] });
+  await assistant.call("next_question", { predictedBox: "mysql" });
+  expect(await report()).toContain("MySQL as your weakest, and you were right");
+});
+
+test.each([
+  ["mid", true],
+  ["senior", false],
+])("at %s level, a challenge names its failure at once: %s", async (level, isNamed) => {
+  const { assistant, answer } = await presentedAt(level);
+  let asked = await assistant.call("next_question");
+  if (level !== "mid") asked = await answer("Kafka, I think.", { predictedBox: "Kafka" });
+  expect(asked).toContain("Challenge 1 of 6");
+  expect(asked.includes("As drawn, it breaks")).toBe(isNamed);
+  expect(await answer("The keys are random.")).toContain("As drawn, it breaks");
+});
+
+test("only a challenge that passes is skipped, and only for the candidate's own words", async () => {
+  const { assistant, report } = await presentedAt("mid");
+  const explained = "Redis in front of one MySQL";
+  await assistant.call("next_question");
+  expect(await assistant.call("next_question", { explained })).toMatch(
+    /Challenge 1 of 6[^]*could not be skipped/,
+  );
+  await assistant.hear("It is an insert.");
+  await assistant.draw({ changes: [{ line: "2: as an insert", quote: "an insert" }] });
+  expect(await assistant.call("next_question")).toMatch(/Challenge 2 of 6[^]*`explained`/);
+  expect(await assistant.call("next_question", { explained: "words that nobody said" })).toContain(
+    "Challenge 2 of 6",
+  );
+  expect(await assistant.call("next_question", { explained })).toMatch(/Skipped[^]*Challenge 3 of/);
+  expect(await report()).toContain(`Not asked, since you had said: "${explained}"`);
+});
+
+test("an explanation is never approved, whatever the drawing does", async () => {
+  const { assistant, answer } = await presentedAt("mid");
+  await assistant.draw({ changes: [{ line: "shorten 2: as an insert", quote }] });
+  await assistant.call("next_question");
+  const reply = await answer("Redis Pub/Sub keeps the messages until the phone comes back.");
+  expect(reply).toContain("kata does not judge explanations");
+  expect(reply).not.toMatch(/Tell the candidate|passes/);
+});
+
+test("a challenge that waits names what blocks it, and gets its result with that fix", async () => {
+  const { assistant, answer } = await presentedAt("mid");
+  await assistant.draw({
+    boxes: [
+      { name: "Web", machines: 1, quote },
+      { name: "MySQL", copies: 3, quote },
+    ],
+    changes: [{ line: "shorten 2: as an insert", quote }],
+  });
+  let reply = await assistant.call("next_question");
+  for (let turn = 0; turn < 12 && !reply.includes("I cannot test that"); turn++)
+    reply = await answer(`I leave it, for the ${turn}th time.`, { leaveOpen: true });
+  const [, blocker] = /I cannot test that until “(.+?)” is settled, at Web\./.exec(reply) ?? [];
+  expect(blocker).toBeDefined();
+  await assistant.hear("Then thirty web servers.");
+  await assistant.draw({ boxes: [{ name: "Web", machines: 30, quote: "thirty web servers" }] });
+  const results = (await assistant.call("next_question")).match(/Back to “.*/g);
+  expect(results?.length).toBeGreaterThan(1);
+  expect(results).toContainEqual(expect.stringContaining(`“${blocker}”. Your drawing passes`));
+  expect(await assistant.call("next_question")).not.toContain("Back to");
+});
