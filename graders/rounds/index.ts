@@ -87,6 +87,7 @@ export { interviewerOf } from "./design/interviewer/choose-interviewer.ts";
 export { stamp } from "./design/interviewer/clock.ts";
 export type { Command } from "./design/interviewer/command.ts";
 export { type Speech, speechFor } from "./design/interviewer/speech-for.ts";
+export { isAskingWeakest } from "./design/interviewer/weakest-box.ts";
 export { lookUp } from "./design/interviewer/look-up.ts";
 export { MAX_NOTE_LENGTH, TAGS } from "./design/interviewer/read-command.ts";
 export { searchQuestions } from "./design/search-questions.ts";

@@ -1,7 +1,8 @@
 import { type ReactElement, useEffect, useRef, useState } from "react";
-import { changeText } from "../../../../graders/rounds/index.ts";
+import { changeText, isAskingWeakest } from "../../../../graders/rounds/index.ts";
 import { withCode } from "../../../ui/markdown/with-code.tsx";
 import { Button } from "../../../ui/parts/button.tsx";
+import { useWhiteboard } from "../state/whiteboard.ts";
 import type { LiveRound, Turn } from "./live-round.ts";
 import { Reply } from "./reply.tsx";
 import { RoundClock } from "./round-clock.tsx";
@@ -24,6 +25,12 @@ export function InterviewerColumn({ live, send, setCardSlot }: Props): ReactElem
     log.current?.scrollTo({ top: log.current.scrollHeight });
     body.current?.scrollTo({ top: 0 });
   }, [turns.length, showsAll]);
+  const { ui } = useWhiteboard();
+  const boxes = isAskingWeakest(session) && !session.isAssisted ? session.open?.probe.choices : [];
+  const picked = boxes?.find((it) => it === ui.box);
+  useEffect(() => {
+    if (picked !== undefined) live.send({ kind: "box", text: picked });
+  }, [live, picked]);
   return (
     <section className="interviewer review-column" aria-label="Interview">
       <RoundClock live={live} send={send}>

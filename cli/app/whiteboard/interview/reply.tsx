@@ -1,5 +1,5 @@
 import { type ReactElement, useRef, useState } from "react";
-import { type Command, interviewerOf } from "../../../../graders/rounds/index.ts";
+import { type Command, interviewerOf, isAskingWeakest } from "../../../../graders/rounds/index.ts";
 import { withCode } from "../../../ui/markdown/with-code.tsx";
 import { Button } from "../../../ui/parts/button.tsx";
 import { useDispatch } from "../state/use-ui.ts";
@@ -23,7 +23,7 @@ export function Reply({ live, send }: Props): ReactElement {
   const { session, floor, posedEntry } = live;
   const { run } = useWhiteboard();
   const dispatch = useDispatch();
-  const { awaited, ready, canPass, canUndo } = floor;
+  const { awaited, ready, steps, canPass, canUndo } = floor;
   const [aside, setAside] = useState<"question" | "note">();
   const root = useRef<HTMLDivElement>(null);
   const reply = (command: Command): void => {
@@ -55,6 +55,15 @@ export function Reply({ live, send }: Props): ReactElement {
       {label}
     </Button>
   );
+  const picks = (options: readonly string[]): ReactElement => (
+    <div className="picks" role="group" aria-label="Answers">
+      {options.map((option, index) => (
+        <button key={index} type="button" onClick={() => reply({ kind: "pick", index })}>
+          {withCode(option)}
+        </button>
+      ))}
+    </div>
+  );
   const shown = aside ?? awaited.kind;
   const field = { session, send: reply, isOpened: aside !== undefined };
   return (
@@ -66,14 +75,15 @@ export function Reply({ live, send }: Props): ReactElement {
       {!aside && awaited.kind === "estimate" && (
         <NumberField key={session.open?.probe.key} field={awaited} send={reply} />
       )}
-      {!aside && awaited.kind === "pick" && (
-        <div className="picks" role="group" aria-label="Answers">
-          {awaited.options.map((option, index) => (
-            <button key={index} type="button" onClick={() => reply({ kind: "pick", index })}>
-              {withCode(option)}
-            </button>
-          ))}
-        </div>
+      {!aside && awaited.kind === "pick" && picks(awaited.options)}
+      {awaited.kind === "pick" && isAskingWeakest(session) && (
+        <p className="soft">Or click the box on the board.</p>
+      )}
+      {!aside && steps.length > 0 && (
+        <details>
+          <summary>Pick one of its steps (optional)</summary>
+          {picks(steps)}
+        </details>
       )}
       {shown === "sheet" && session.open === undefined && interviewerOf(session).watchesSheet && (
         <p className="soft">{DIRECTIONS[session.section.id]}</p>

@@ -62,6 +62,8 @@ export function useRound(
     dispatch.highlightBox(
       open === undefined || open.isPredicting || session.isDone ? undefined : open.probe.boxes[0],
     );
+    // A click on a box picks it as the weakest, so none may be selected already.
+    if (event.kind === "probe" && event.probe.topic === "weakest") dispatch.showStage("draw");
     if (event.kind === "spoken") sheet.edit((text) => completeSheet(session, text));
     const stage = event.kind === "section" ? STAGES[event.id] : undefined;
     // Do not switch stages when a section times out while the user may still be drawing.

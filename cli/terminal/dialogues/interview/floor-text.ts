@@ -6,6 +6,7 @@ import {
   type Floor,
   floorOf,
   interviewerOf,
+  isAskingWeakest,
   offeredOptions,
   openEntry,
   type Session,
@@ -42,7 +43,9 @@ export function floorParagraphs(session: Session, sheet: SheetView, page: Page):
   const undoing = canUndo ? [quiet("Type undo to take that back.")] : [];
   const passing = canPass ? "Type hint for a nudge, or pass to skip the question." : undefined;
   const directions = [
-    offered.length > 0 ? "Type only the number of your answer." : taskOf(session, floor, sheet),
+    offered.length > 0 && floor.steps.length === 0
+      ? "Type only the number of your answer."
+      : taskOf(session, floor, sheet),
     ready?.typed,
     passing,
   ]
@@ -52,8 +55,11 @@ export function floorParagraphs(session: Session, sheet: SheetView, page: Page):
   return [...undoing, ...options, quiet(directions)];
 }
 
-function taskOf(session: Session, { awaited }: Floor, sheet: SheetView): string | undefined {
+function taskOf(session: Session, { awaited, steps }: Floor, sheet: SheetView): string | undefined {
   const open = openEntry(session, sheet);
+  if (steps.length > 0)
+    return "Type your reason, or first the number of one step, if you mean only that.";
+  if (isAskingWeakest(session)) return "Type your reason.";
   switch (awaited.kind) {
     case "question":
       return 'Type a few words to find a question. To state a scope or an assumption, begin with "note:".';

@@ -32,7 +32,7 @@ const RACE = ownDesign(newSession({}, SYSTEM), viewSheet(SILENT))!.agenda.find(
 
 /** A mock interview in which these lines answer the challenge of the race. */
 async function answered(...lines: Line[1][]): Promise<Session> {
-  const session = newSession({}, SYSTEM);
+  const session = newSession({ level: "mid" }, SYSTEM);
   skipPassedChallenges(session, SILENT);
   session.apply({ at: 0, kind: "section", id: "deepDive" });
   await type(

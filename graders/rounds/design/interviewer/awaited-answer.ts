@@ -2,6 +2,7 @@ import type { Estimate } from "../../../designs/task/system.ts";
 import { FIGURE_EXAMPLES, readFigure, type Reading } from "../notation/read-figure.ts";
 import { subjectOf } from "../probes/probe.ts";
 import type { OpenProbe, Session } from "../session.ts";
+import { weakestBox } from "./weakest-box.ts";
 
 /** An answer that is typed into a field. */
 export interface Field {
@@ -23,6 +24,7 @@ export function awaitedAnswer(session: Session): AwaitedAnswer {
     if (section.id === "requirements") return { kind: "question" };
     return { kind: followUp !== undefined || section.id === "wrapUp" ? "words" : "sheet" };
   }
+  if (weakestBox(session) !== undefined) return { kind: "words" };
   const options = optionsOf(session, open);
   if (options.length > 0) return { kind: "pick", options };
   if (open.isPredicting || open.probe.topic === "talk") return { kind: "words" };
@@ -47,7 +49,7 @@ export function readField({ estimate }: Field, typed: string): Reading {
 
 function optionsOf({ system }: Session, { probe, isPredicting }: OpenProbe): readonly string[] {
   const { options = [], choices = [], topic } = probe;
-  if (isPredicting) return choices;
+  if (isPredicting || topic === "weakest") return choices;
   if (topic === "choice") return [...options, ...choices];
   const [family, id = ""] = subjectOf(probe).split(".");
   const question = family === "question" ? system.design?.questions[id] : undefined;

@@ -1,5 +1,4 @@
 import { snapshotsBefore } from "../first-design/keep-sheet.ts";
-import { watchSheet } from "../first-design/watch-sheet.ts";
 import type { Due, UntimedEvent, SessionEvent } from "../session-event.ts";
 import type { Session } from "../session.ts";
 import { withEntries } from "../sheet-entries.ts";
@@ -59,7 +58,7 @@ export async function conductSession(session: Session, ports: SessionPorts): Pro
   };
   /** Emits the timed events that are due, each with its scheduled time, and returns what comes next. */
   const catchUp = (): Due | undefined => {
-    for (const event of watchSheet(session, ports.sheet())) emit(event, elapsedMs);
+    for (const event of interviewer.notice(session, ports.sheet())) emit(event, elapsedMs);
     for (;;) {
       if (session.isPaused || session.isDone) return undefined;
       const due = earliest(interviewer.upcoming(session, ports.sheet(), elapsedMs));

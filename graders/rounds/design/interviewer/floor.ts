@@ -4,11 +4,14 @@ import { settle } from "./follow-probe.ts";
 import type { Session } from "../session.ts";
 import type { SheetView } from "../sheet-view.ts";
 import { titleOf } from "../speech.ts";
+import { offeredSteps } from "./ask-weakest.ts";
 import { type AwaitedAnswer, awaitedAnswer } from "./awaited-answer.ts";
 
 /** What the interviewer waits for, and how to go on. The terminal and the page offer the same. */
 export interface Floor {
   readonly awaited: AwaitedAnswer;
+  /** The steps to pick from, after a box has been picked as the weakest. */
+  readonly steps: readonly string[];
   /** What `ready` does now: a button's label, and a sentence for the terminal. Absent if it is of no use. */
   readonly ready?: Ready | undefined;
   /** Whether a question is open, which `pass` would leave. */
@@ -40,6 +43,7 @@ export function floorOf(session: Session, sheet: SheetView): Floor {
   const isSettled = open?.probe.entry !== undefined && settle(session, open, sheet) !== undefined;
   return {
     awaited,
+    steps: offeredSteps(session, sheet),
     ready: isSettled ? NEXT_QUESTION : readyOf(session, awaited),
     canPass:
       open === undefined

@@ -11,6 +11,7 @@ import type { UntimedEvent } from "../session-event.ts";
 import type { Session } from "../session.ts";
 import { withEntries } from "../sheet-entries.ts";
 import { type SheetView, viewSheet } from "../sheet-view.ts";
+import { weakestProbe } from "../weakest/weakest-probe.ts";
 import { awaitedAnswer, readField } from "./awaited-answer.ts";
 
 /* Each event of these generators must be applied before the next is taken. */
@@ -72,6 +73,8 @@ export function* place(
   const { design, item } =
     openEntry(session, viewSheet(withEntries(sheet.text, event.entries))) ?? {};
   if (design === undefined || item === undefined) return;
+  // The candidate picks their weakest box or step before they hear of a failure.
+  if (weakestProbe(session, design) !== undefined) return;
   const said = itemSpeech(design, item);
   const earlier = openEntry(session, sheet)?.item;
   const isTwin =

@@ -20,6 +20,8 @@ export interface Interviewer {
   readonly scopeText?: (session: Session) => string;
   /** Reads a typed line as more than words, if it can. */
   readonly readAnswer?: (text: string, session: Session, sheet: SheetView) => Command | undefined;
+  /** The events that the sheet causes as it is now. They come before all that is upcoming. */
+  notice(session: Session, sheet: SheetView): readonly UntimedEvent[];
   /** What will happen if the candidate says nothing. The earliest comes first, and ties keep their order. */
   upcoming(session: Session, sheet: SheetView, now: number): readonly (Due | undefined)[];
   /** The events that a command causes at a session time. Each must be applied before the next is taken. */

@@ -9,6 +9,7 @@ import type { SheetView } from "../sheet-view.ts";
 import { type Probe, asking } from "../probes/probe.ts";
 import { scaleEstimates } from "../probes/scale-estimates.ts";
 import { estimateProbe, growthProbe, twistProbe } from "../probes/write-probe.ts";
+import { weakestProbe } from "../weakest/weakest-probe.ts";
 import { chooseTwist } from "./choose-twist.ts";
 
 /** Within a factor of two, as on a whiteboard. */
@@ -23,7 +24,10 @@ export function nextProbe(session: Session, sheet: SheetView): UntimedEvent[] {
   if (section.id === "estimates") return nextEstimate(session, sheet);
   // A challenge matters more than a summary, unless the candidate has chosen to wrap up.
   const isOvertime = section.id === "wrapUp" && visit.isAutomatic && !session.isTimeUp;
-  return isTesting || isOvertime ? nextInDepth(session, sheet) : [];
+  if (!isTesting && !isOvertime) return [];
+  const design = ownDesign(session, sheet);
+  const weakest = design && weakestProbe(session, design);
+  return weakest === undefined ? nextInDepth(session, sheet) : asking(weakest);
 }
 
 /** The challenges, then a prediction if they had none, and then the twist. */

@@ -1,10 +1,12 @@
 import { KEY_ESTIMATES } from "../../../designs/task/key-estimates.ts";
+import { watchSheet } from "../first-design/watch-sheet.ts";
 import { undoEntries } from "../notation/place-entries.ts";
 import type { SectionId } from "../plan-sections.ts";
 import { inputsOf } from "../probes/write-probe.ts";
 import type { Due, UntimedEvent } from "../session-event.ts";
 import type { Session } from "../session.ts";
 import type { SheetView } from "../sheet-view.ts";
+import { closeWeakest, interruptForWeakest } from "./ask-weakest.ts";
 import { awaitedAnswer } from "./awaited-answer.ts";
 import { evenlySpaced, interviewEnd, sectionEnd } from "./clock.ts";
 import type { Command } from "./command.ts";
@@ -13,16 +15,19 @@ import { hintFor } from "./give-hint.ts";
 import { hearField } from "./hear-field.ts";
 import { hearChange, hearNotation, hearNote, noteOf, remark } from "./hear-note.ts";
 import { hearPick } from "./hear-pick.ts";
+import { hearWeakest } from "./hear-weakest.ts";
 import type { Interviewer } from "./interviewer.ts";
 import { followUp } from "./next-follow-up.ts";
 import { bringTwist, nextProbe, unaskedSilence } from "./next-probe.ts";
 import { hearPlainCommand, isLateNext, nextSection } from "./plain-commands.ts";
 import { readAnswer } from "./read-answer.ts";
 import { scopeText } from "./scope-text.ts";
+import { isAskingWeakest } from "./weakest-box.ts";
 
 /**
  * kata's own interviewer, which computes what the candidate's design does. The candidate leads until the
- * deep dive. There it asks one question at a time: the challenges, the twist, and then follow-ups.
+ * deep dive. There it asks one question at a time: the weakest box or step (from senior level on),
+ * the challenges, the twist, and then follow-ups.
  */
 export const REACTIVE_INTERVIEWER: Interviewer = {
   watchesSheet: true,
@@ -33,19 +38,24 @@ export const REACTIVE_INTERVIEWER: Interviewer = {
     estimates: `I want only ${KEY_ESTIMATES} numbers, and rough ones. Ask me for what they depend on.`,
     highLevel:
       "Draw a first design: list the boxes, and trace each request through them. It need not be perfect.",
-    deepDive: "Now I test your design with one challenge at a time. If it breaks, change it.",
+    deepDive: "Now we test your design, one challenge at a time. If it breaks, change it.",
     bottlenecks: "This is the last section for changes to your design.",
   },
   followUpLabel: "Interviewer:",
   scopeText,
   readAnswer,
+  notice(session, sheet) {
+    const interruption = interruptForWeakest(session, sheet);
+    return interruption.length > 0 ? interruption : watchSheet(session, sheet);
+  },
   upcoming: (session, sheet, now) => [
     interviewEnd(session),
     sectionEnd(session),
     dueQuestion(session, sheet, now),
   ],
   *hear(session, command, sheet, at) {
-    for (const event of respond(session, command, sheet, at))
+    const answer = isAskingWeakest(session) ? hearWeakest(session, command, sheet) : undefined;
+    for (const event of answer ?? respond(session, command, sheet, at))
       yield* event.kind === "done" ? finish(session, sheet) : [event];
   },
 };
@@ -69,7 +79,10 @@ const BLANK_PARTS: Readonly<Partial<Record<SectionId, { part: string; text: stri
 /** Questions about the candidate's own sheet come before follow-ups. */
 function dueQuestion(session: Session, sheet: SheetView, now: number): Due | undefined {
   const { open, at, busyUntil, isTesting, isInLastSection } = session;
-  if (open !== undefined) return dueForProbe(session, open, sheet, now);
+  if (open !== undefined) {
+    const due = dueForProbe(session, open, sheet, now);
+    return isAskingWeakest(session) ? { ...due, events: closeWeakest(session, sheet) } : due;
+  }
   const probe = nextProbe(session, sheet);
   if (probe.length > 0) return { at: Math.max(now, busyUntil), events: probe };
   if (!isTesting)
@@ -107,7 +120,10 @@ function respond(
     case "hint":
       return [giveHint(session, sheet)];
     case "twist":
-      return bringTwist(session, sheet);
+      return [
+        ...(isAskingWeakest(session) ? closeWeakest(session, sheet) : []),
+        ...bringTwist(session, sheet),
+      ];
     case "maybe-done":
       return isTesting && !isInLastSection
         ? hearReady(session, sheet, at)
@@ -166,6 +182,7 @@ function remindOfBlankPart({ section, events }: Session, sheet: SheetView): Unti
 
 /** Silence that alone would cost the pass is asked about first, unless the candidate insists. */
 function finish(session: Session, sheet: SheetView): UntimedEvent[] {
+  if (isAskingWeakest(session)) return [...closeWeakest(session, sheet), { kind: "done" }];
   const probe = session.open === undefined ? unaskedSilence(session, sheet) : undefined;
   if (probe === undefined) return [{ kind: "done" }];
   const warning =

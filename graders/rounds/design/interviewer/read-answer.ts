@@ -7,10 +7,14 @@ import type { SheetView } from "../sheet-view.ts";
 import { awaitedAnswer, readField } from "./awaited-answer.ts";
 import type { Command } from "./command.ts";
 import { offeredOptions } from "./hear-pick.ts";
+import { isAskingWeakest } from "./weakest-box.ts";
 
 /** Reads a line as an option, an estimate, a table, an operation or a change to the design. Undefined for other words. */
 export function readAnswer(text: string, session: Session, sheet: SheetView): Command | undefined {
   const awaited = awaitedAnswer(session);
+  const boxes = isAskingWeakest(session) ? session.open?.probe.choices : undefined;
+  const box = boxes?.find((it) => withoutMarks(it) === withoutMarks(text));
+  if (box !== undefined) return { kind: "box", text: box };
   const options = offeredOptions(session, sheet);
   const index = options.length === 0 ? undefined : pickedOption(text, options);
   if (index !== undefined) return { kind: "pick", index };

@@ -22,6 +22,7 @@ export const SCRIPTED_INTERVIEWER: Interviewer = {
   prompts: {},
   followUpLabel: "Follow-up:",
   noteReceipt: "noted",
+  notice: () => [],
   upcoming: (session, sheet) => [
     scheduledTwist(session),
     interviewEnd(session),

@@ -1,0 +1,64 @@
+import type { UntimedEvent } from "../session-event.ts";
+import type { Session } from "../session.ts";
+import type { SheetView } from "../sheet-view.ts";
+import { closeWeakest, offeredSteps } from "./ask-weakest.ts";
+import type { Command } from "./command.ts";
+import { hearChange, noteOf, remark } from "./hear-note.ts";
+import { weakestBox } from "./weakest-box.ts";
+
+/**
+ * Hears the answer to the question about the weakest box or step: a box, then perhaps a step of it, and a reason.
+ * The pick can change until the question closes. Undefined for a command that is no answer to it.
+ */
+export function hearWeakest(
+  session: Session,
+  command: Command,
+  sheet: SheetView,
+): Iterable<UntimedEvent> | undefined {
+  const hasBox = weakestBox(session) !== undefined;
+  switch (command.kind) {
+    case "box":
+      return hearBox(session, session.open?.probe.choices?.indexOf(command.text) ?? -1);
+    case "pick":
+      return hasBox ? hearStep(session, command.index, sheet) : hearBox(session, command.index);
+    case "note":
+      return [
+        noteOf(command.text, command.tag),
+        ...(hasBox
+          ? closeWeakest(session, sheet)
+          : [remark("I keep that for your report. Now pick the box that you mean.")]),
+      ];
+    case "change":
+      return hearEarlyChange(session, command.text, sheet);
+    case "ready":
+    case "maybe-done":
+    case "ask":
+    case "pass":
+      return closeWeakest(session, sheet);
+    default:
+      return undefined;
+  }
+}
+
+function hearBox({ open }: Session, index: number): UntimedEvent[] {
+  const box = open?.probe.choices?.[index];
+  if (box === undefined) return [];
+  return [{ ...noteOf(box), pick: index }, remark(`You pick ${box}. What can go wrong there?`)];
+}
+
+function hearStep(session: Session, index: number, sheet: SheetView): UntimedEvent[] {
+  const step = offeredSteps(session, sheet)[index];
+  if (step === undefined) return [];
+  return [{ ...noteOf(step), pick: index }, remark(`You pick “${step}”. What can go wrong there?`)];
+}
+
+/** Whoever changes the design has moved on. The pick refers to the steps before the change. */
+function* hearEarlyChange(
+  session: Session,
+  line: string,
+  sheet: SheetView,
+): Generator<UntimedEvent> {
+  const closing = closeWeakest(session, sheet);
+  yield* hearChange(session, line, sheet);
+  if (session.events.at(-1)?.kind === "placed") yield* closing;
+}
