@@ -14,6 +14,9 @@ const DIRECTIONS: Readonly<Record<string, string>> = {
   api: "In Trace, pick each request, and write its operation.",
 };
 
+/** The commands that have a button. */
+type Word = "ready" | "pass" | "hint" | "undo";
+
 interface Props extends Pick<Round, "send"> {
   readonly live: LiveRound;
 }
@@ -37,11 +40,17 @@ export function Reply({ live, send }: Props): ReactElement {
       else if (document.activeElement === document.body) root.current?.focus();
     });
   };
-  const command = (kind: "ready" | "pass" | "hint" | "undo", label: string): ReactElement => (
+  const press = (kind: Word): void => {
+    // Words that were typed but not sent would otherwise end up under the next question.
+    const words = root.current?.querySelector("textarea");
+    if (kind === "ready" && words?.value.trim()) words.form?.requestSubmit();
+    else reply({ kind });
+  };
+  const command = (kind: Word, label: string): ReactElement => (
     <Button
       size="small"
       variant={kind === "ready" ? "primary" : undefined}
-      onClick={() => reply({ kind })}
+      onClick={() => press(kind)}
     >
       {label}
     </Button>

@@ -42,10 +42,12 @@ export function challengeParagraphs(session: Session, sheet: SheetView, width: n
 export function changeDirections(open: OpenEntry): string {
   const { entry, item } = open;
   const more = "Type steps for all ways to change your design, or edit the file.";
-  if (item === undefined)
-    return entry?.state === "not-checked"
-      ? `Type "explain:" and your words. ${more}`
-      : "Nothing breaks here now.";
+  if (item === undefined) {
+    if (entry?.state === "not-checked") return `Type "explain:" and your words. ${more}`;
+    return entry?.state === "on-your-word"
+      ? "kata cannot test this, and does not judge your words."
+      : "Nothing breaks here in your drawing now.";
+  }
   if (item.kind === "write" || item.findings[0]?.part !== undefined)
     return "Type a table, like notes(id pk, body), or an operation, like POST /notes {body} -> 201 {id}.";
   if (

@@ -14,6 +14,8 @@ import { type SheetView, viewSheet } from "../sheet-view.ts";
 import { weakestProbe } from "../weakest/weakest-probe.ts";
 import { awaitedAnswer, readField } from "./awaited-answer.ts";
 
+const UNJUDGED = "I keep that for your report, but I cannot judge words.";
+
 /* Each event of these generators must be applied before the next is taken. */
 
 /** The candidate's words, for the report alone. */
@@ -39,8 +41,12 @@ export function* hearNote(
     yield remark(sentences("Noted. That changes nothing in your design.", offer));
   } else if (awaited.kind === "estimate") {
     const { isRead, text: refusal } = readField(awaited, text);
-    yield remark(isRead ? "Noted." : `Noted, but not as your answer. ${refusal}`);
-  } else yield remark(awaited.kind === "words" ? "Okay. Anything to add?" : "Noted.");
+    yield remark(
+      isRead
+        ? "Noted, but not as your answer. To answer, give only the figure."
+        : `Noted, but not as your answer. ${refusal}`,
+    );
+  } else yield remark(sentences(UNJUDGED, awaited.kind === "words" && "Anything to add?"));
 }
 
 /** Puts a table or an operation on the sheet, once its last line has come. */

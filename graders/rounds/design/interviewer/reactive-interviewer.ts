@@ -157,7 +157,8 @@ function* hearReady(session: Session, sheet: SheetView, at: number): Generator<U
   const { open, followUp: asked, isTesting } = session;
   const isAloud = (open ?? asked)?.isAnswered === false && awaitedAnswer(session).kind === "words";
   if (isAloud) yield noteOf("(Answered aloud.)");
-  if (isAloud && open === undefined && !isTesting) yield remark("Thank you.");
+  if (isAloud && open === undefined && !isTesting)
+    yield remark("I cannot hear you. Your report lists what a good answer covers.");
   else yield* goOn(session, sheet, at);
 }
 
