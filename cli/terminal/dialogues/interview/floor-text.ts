@@ -59,7 +59,7 @@ function taskOf(session: Session, { awaited, steps }: Floor, sheet: SheetView): 
   const open = openEntry(session, sheet);
   if (steps.length > 0)
     return "Type your reason, or first the number of one step, if you mean only that.";
-  if (isAskingWeakest(session)) return "Type your reason.";
+  if (isAskingWeakest(session)) return "Type your reason, if you like.";
   switch (awaited.kind) {
     case "question":
       return 'Type a few words to find a question. To state a scope or an assumption, begin with "note:".';

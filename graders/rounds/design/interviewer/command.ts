@@ -4,12 +4,13 @@ export type Command =
   /**
    * `search` looks for a clarifying question, `question` asks one of them, and `unlisted` one that has no match.
    * `field` is the text of the awaited field, `notation` a line of a table or an operation, and `change` a change to the design.
-   * `box` names the box that the candidate takes for the weakest.
    */
   | {
-      readonly kind: "search" | "question" | "unlisted" | "field" | "notation" | "change" | "box";
+      readonly kind: "search" | "question" | "unlisted" | "field" | "notation" | "change";
       readonly text: string;
     }
+  /** The box that the candidate takes for the weakest. */
+  | { readonly kind: "box"; readonly text: string; readonly reason?: string | undefined }
   | { readonly kind: "pick"; readonly index: number }
   | { readonly kind: (typeof WORDS)[number] }
   /** `done` without its slash: done with the section, or with the interview? */

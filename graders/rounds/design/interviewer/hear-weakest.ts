@@ -15,12 +15,15 @@ export function hearWeakest(
   command: Command,
   sheet: SheetView,
 ): Iterable<UntimedEvent> | undefined {
+  const boxes = session.open?.probe.choices ?? [];
   const hasBox = weakestBox(session) !== undefined;
   switch (command.kind) {
     case "box":
-      return hearBox(session, session.open?.probe.choices?.indexOf(command.text) ?? -1);
+      return hearBox(session, boxes.indexOf(command.text), sheet, command.reason);
     case "pick":
-      return hasBox ? hearStep(session, command.index, sheet) : hearBox(session, command.index);
+      return hasBox
+        ? hearStep(session, command.index, sheet)
+        : hearBox(session, command.index, sheet);
     case "note":
       return [
         noteOf(command.text, command.tag),
@@ -40,10 +43,18 @@ export function hearWeakest(
   }
 }
 
-function hearBox({ open }: Session, index: number): UntimedEvent[] {
-  const box = open?.probe.choices?.[index];
-  if (box === undefined) return [];
-  return [{ ...noteOf(box), pick: index }, remark(`You pick ${box}. What can go wrong there?`)];
+function* hearBox(
+  session: Session,
+  index: number,
+  sheet: SheetView,
+  reason?: string,
+): Generator<UntimedEvent> {
+  const box = session.open?.probe.choices?.[index];
+  if (box === undefined) return;
+  yield { ...noteOf(box), pick: index };
+  if (reason === undefined) return yield remark(`You pick ${box}. What can go wrong there?`);
+  yield noteOf(reason);
+  yield* closeWeakest(session, sheet);
 }
 
 function hearStep(session: Session, index: number, sheet: SheetView): UntimedEvent[] {

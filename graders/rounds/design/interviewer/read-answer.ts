@@ -7,14 +7,13 @@ import type { SheetView } from "../sheet-view.ts";
 import { awaitedAnswer, readField } from "./awaited-answer.ts";
 import type { Command } from "./command.ts";
 import { offeredOptions } from "./hear-pick.ts";
-import { isAskingWeakest } from "./weakest-box.ts";
+import { isAskingWeakest, weakestBox } from "./weakest-box.ts";
 
 /** Reads a line as an option, an estimate, a table, an operation or a change to the design. Undefined for other words. */
 export function readAnswer(text: string, session: Session, sheet: SheetView): Command | undefined {
   const awaited = awaitedAnswer(session);
-  const boxes = isAskingWeakest(session) ? session.open?.probe.choices : undefined;
-  const box = boxes?.find((it) => withoutMarks(it) === withoutMarks(text));
-  if (box !== undefined) return { kind: "box", text: box };
+  const box = isAskingWeakest(session) ? readBox(text, session) : undefined;
+  if (box !== undefined) return box;
   const options = offeredOptions(session, sheet);
   const index = options.length === 0 ? undefined : pickedOption(text, options);
   if (index !== undefined) return { kind: "pick", index };
@@ -22,6 +21,16 @@ export function readAnswer(text: string, session: Session, sheet: SheetView): Co
     return { kind: "field", text };
   if (isNotation(text, session, sheet)) return { kind: "notation", text };
   return readChange(session, text, sheet) === undefined ? undefined : { kind: "change", text };
+}
+
+/** `Redis`, `Redis, because it has one copy` or `2 because it has one copy`. */
+function readBox(text: string, session: Session): Command | undefined {
+  const boxes = session.open?.probe.choices ?? [];
+  const [, head = text, reason] = /^(.+?),? (because .+)/is.exec(text) ?? [];
+  const named = boxes.find((it) => withoutMarks(it) === withoutMarks(head));
+  // Once a box is picked, the numbers on offer are those of its steps.
+  const box = named ?? (weakestBox(session) === undefined ? boxes[Number(head) - 1] : undefined);
+  return box === undefined ? undefined : { kind: "box", text: box, reason };
 }
 
 /** By its number, by its letter on the sheet, or by its whole text. A number may be out of range. */
