@@ -24,7 +24,7 @@ interface Props extends Pick<Round, "send"> {
 /** The input for the answer that the interviewer awaits. The user can switch it to a question or a note. */
 export function Reply({ live, send }: Props): ReactElement {
   const { session, floor, posedEntry } = live;
-  const { run } = useWhiteboard();
+  const { run, ui } = useWhiteboard();
   const dispatch = useDispatch();
   const { awaited, ready, steps, canPass, canUndo } = floor;
   const [aside, setAside] = useState<"question" | "note">();
@@ -85,7 +85,7 @@ export function Reply({ live, send }: Props): ReactElement {
         <NumberField key={session.open?.probe.key} field={awaited} send={reply} />
       )}
       {!aside && awaited.kind === "pick" && picks(awaited.options)}
-      {awaited.kind === "pick" && isAskingWeakest(session) && (
+      {awaited.kind === "pick" && isAskingWeakest(session) && ui.stage === "draw" && (
         <p className="soft">Or click the box on the board.</p>
       )}
       {!aside && steps.length > 0 && (

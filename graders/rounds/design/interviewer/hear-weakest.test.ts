@@ -1,6 +1,7 @@
 import { expect, test } from "vitest";
 import { SHORTENER, shortenerSheet } from "../../../fixtures/round-sheets.ts";
 import { type Line, newSession, type } from "../../../fixtures/typed-session.ts";
+import type { Level } from "../session-event.ts";
 import { viewSheet } from "../sheet-view.ts";
 import { offeredOptions } from "./hear-pick.ts";
 import { speechFor } from "./speech-for.ts";
@@ -8,9 +9,11 @@ import { speechFor } from "./speech-for.ts";
 const ONE_COPY = shortenerSheet({ copies: "1" });
 const TO_DEEP_DIVE = ["next", "next", "next", "next", "ready"];
 
-async function hold(typed: readonly (string | Line)[], sheet = ONE_COPY, level = "senior") {
+async function hold(typed: readonly (string | Line)[], sheet = ONE_COPY, level: Level = "senior") {
   const session = newSession({ level }, SHORTENER);
-  const lines = [...TO_DEEP_DIVE, ...typed].map((it) => (typeof it === "string" ? [0, it] : it));
+  const lines = [...TO_DEEP_DIVE, ...typed].map((it): Line =>
+    typeof it === "string" ? [0, it] : it,
+  );
   const events = await type(session, lines, { sheet });
   return {
     session,
@@ -72,7 +75,7 @@ test("a failure that a change uncovers in an open question waits for the pick", 
   const untraced = traced.replace(/Client->>Web: redirect[^`]*/, "");
   const { session, topics } = await hold([[0, { sheet: traced }], "pass", "time"], untraced);
   expect(topics).toEqual(["silence", "weakest", "weakness"]);
-  expect(session.open.probe.entry).toBe("basic.requests");
+  expect(session.open?.probe.entry).toBe("basic.requests");
 });
 
 test("so does a failure that a typed step uncovers", async () => {
@@ -93,6 +96,6 @@ test.each(["ready", "pass", "done", "ask", "Redis: 3 replicas"])(
   async (line) => {
     const { session, picks } = await hold([line]);
     expect(picks).toEqual([]);
-    expect(session.open.probe.ask).toMatch(/^Challenge 1 of/);
+    expect(session.open?.probe.ask).toMatch(/^Challenge 1 of/);
   },
 );
