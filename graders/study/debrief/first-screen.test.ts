@@ -47,15 +47,15 @@ test("a flaw that the candidate picked and fixed by themselves is told, but not 
     { kind: "weakest", box: "MySQL" },
     posed("talk"),
   );
-  expect(ownFindings.join("\n")).toMatch(/^You picked MySQL.*did fail.*\nYou fixed .*MySQL/);
+  expect(ownFindings.join("\n")).toMatch(/^You picked MySQL.*you were right.*\nYou fixed .*MySQL/);
   expect([workOn, practice]).toEqual([[], []]);
 });
 
-test("a challenge that was skipped passes, and needs no work", () => {
+test("a challenge that was skipped passes, and is not unanswered", () => {
   const skipped = { kind: "closed", outcome: "skipped", text: "", quote: "three copies" } as const;
-  const { challenges, workOn } = debriefAfter(SOUND, posed("talk"), skipped);
+  const { challenges, unanswered, workOn } = debriefAfter(SOUND, posed("talk"), skipped);
   expect(challenges?.find(({ id }) => id === "machineDies")?.state).toBe("first-design");
-  expect(workOn).toEqual([]);
+  expect([unanswered, workOn]).toEqual([[], []]);
 });
 
 test("an estimate that was right only at the second try is counted as that", () => {
