@@ -178,3 +178,15 @@ test("the last check names a request that a redrawing has broken", async () => {
   await assistant.draw(shorten(["Web->>MySQL: read links"]));
   expect(await assistant.call("finish_round")).toMatch(/fail as drawn[^]*Shorten a URL: .*links/);
 });
+
+test("after compute has shown a fault, another box's first size counts, until it is undone", async () => {
+  const { assistant, session, sheet } = await presented();
+  const first = () => scoreRound(session(), sheet()).sheets.first;
+  await assistant.draw({ boxes: [{ name: "Web", machines: 1, quote }] });
+  await assistant.call("compute");
+  const boxes = ["Web", "Counter"].map((name) => ({ name, machines: 20, quote }));
+  await assistant.draw({ boxes });
+  expect(first()).toMatch(/\| Web \| service \| 1 \|[^]*\| Counter \| worker \| 20 \|/);
+  await assistant.draw({ undo: true });
+  expect(first()).toMatch(/\| Counter \| worker \| +\|/);
+});

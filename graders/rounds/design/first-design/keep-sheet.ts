@@ -16,7 +16,8 @@ export function snapshotsBefore(
   if (snapshots.has("own")) return watchSheet(session, sheet);
   const isLeading =
     event.kind === "probe" && (event.probe.topic === "weakness" || isChallenge(event.probe.entry));
-  if (isLeading) return keepFirstDesign(session, sheet);
+  const showsFault = event.kind === "computed" && snapshots.has("first");
+  if (isLeading || showsFault) return keepFirstDesign(session, sheet);
   const isEarlyHint =
     event.kind === "hint" && open?.probe.topic !== "estimate" && !snapshots.has("first");
   return isEarlyHint ? snapshot(session, "unasked", sheet) : watchSheet(session, sheet);

@@ -82,7 +82,8 @@ function withFirstDetails(
   const box = item?.place.box;
   // A hint without a box may be about any. After the twist, details are meant for another task.
   if ((isHelped && box === undefined) || session.twist !== undefined) return own;
-  const criticized = criticizedBoxes(session);
+  const named = namedFailures(session, own);
+  const criticized = new Set([...criticizedBoxes(session), ...named.values()]);
   if (isLed && box !== undefined) criticized.add(box);
   const last = session.events.findLast(({ kind }) => kind !== "remark");
   const isStillTyping = last?.kind === "snapshot" && last.of === "own" && "replaces" in last;
@@ -91,22 +92,24 @@ function withFirstDetails(
   const detailed = isLed ? sized : withFirstSettings(withFirstAttributes(sized, edit), edit);
   if (detailed === own) return own;
   // A failure at one box can be repaired at another.
-  const named = namedFailures(session, own);
   const wasComputed = standingOf(session, own).isComputed;
   const isNoRepair = (text: string): boolean =>
-    [...named].every((key) => namedFailures(session, text).has(key)) &&
+    [...named.keys()].every((key) => namedFailures(session, text).has(key)) &&
     (standingOf(session, text).isComputed || !wasComputed);
   return [detailed, sized].find(isNoRepair) ?? own;
 }
 
-/** The keys of a worksheet's failures in the entries that did not pass when they were posed. */
-function namedFailures(session: Session, text: string): Set<string> {
+/** The box of each failure that the candidate may have heard of: from `compute`, or in an entry that did not pass when it was posed. */
+function namedFailures(session: Session, text: string): Map<string, string> {
+  const showsAll =
+    session.events.some(({ kind }) => kind === "computed") && session.snapshots.has("first");
   const posed = session.events.flatMap((it) =>
     it.kind === "probe" && it.probe.topic !== "talk" ? (it.probe.entry ?? []) : [],
   );
   const { agenda = [] } = ownDesign(session, { text }) ?? {};
-  const items = agenda.filter(({ id }) => posed.includes(id)).flatMap((it) => it.items);
-  return new Set(items.filter(({ kind }) => kind === "failure").map(({ key }) => key));
+  const items = agenda.filter(({ id }) => posed.includes(id) || showsAll).flatMap((it) => it.items);
+  const failures = items.filter(({ kind }) => kind === "failure");
+  return new Map(failures.map(({ key, place }) => [key, place.box ?? ""]));
 }
 
 /** The boxes of the questions that named a failure, or had a hint. */
