@@ -80,6 +80,7 @@ test("a bad item is left out and named, and the rest is drawn", async () => {
     boxes: [
       { name: "DB", replicas: 3, quote: "Three replicas" },
       { name: "Redis", kind: "cache", quote: "I would add a cache" },
+      { name: "Archive", kind: "database", quote },
     ],
     paths: [
       {
@@ -93,7 +94,9 @@ test("a bad item is left out and named, and the rest is drawn", async () => {
     ],
   });
   expect(result).toMatch(/^Drawn: DB \(3 replicas\), the estimate 250K per second\./);
-  expect(result).toMatch(/Left out.*\n- Redis: no recorded turn.*\n- accept: kata cannot read/);
+  expect(result).toMatch(
+    /Left out.*\n- Redis: no recorded turn.*\n- Archive: .*\n- accept: kata cannot read/,
+  );
   expect(sheet()).not.toMatch(/\| Redis \||Driver->>API/);
 });
 
@@ -121,6 +124,13 @@ test.each([
   const { draw, shown } = await booked();
   await draw({ boxes: [{ name: "API", machines: 5, quote: sent }] });
   expect(shown()?.words).toBe(`"${words}"`);
+});
+
+test("a clause's options, which a refusal offers, are not refused", async () => {
+  const { draw } = await booked();
+  const change = (line: string) => draw({ changes: [{ line, quote }] });
+  await expect(change("book 1: retry somehow cleverly")).rejects.toThrow("Backoff");
+  expect(await change("book 1: Backoff")).toMatch(/has not changed[^]*book 1: with backoff from/);
 });
 
 test("a note can be taken back after later drawings", async () => {

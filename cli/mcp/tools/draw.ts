@@ -121,6 +121,8 @@ function refusalOf({ leftOut }: DrawnDictation): Error {
 async function save(round: Round, drawn: DrawnDictation, isCorrection: boolean): Promise<string> {
   const { session } = round;
   const { sheet, drawing, accepted } = drawn;
+  const unchanged =
+    drawn.remarks.length > 0 ? "The board has not changed." : "The board already says this.";
   const isChange = sheet !== round.sheet.text;
   const corrections = isCorrection ? correctFirstDesign(session, accepted, sheet) : [];
   if (isChange) await round.saveSheet(sheet);
@@ -133,7 +135,7 @@ async function save(round: Round, drawn: DrawnDictation, isCorrection: boolean):
   } as const;
   await round.log([...(isChange ? [event] : []), ...corrections]);
   return [
-    isChange ? `Drawn: ${drawing.summary}.` : "The board already says this.",
+    isChange ? `Drawn: ${drawing.summary}.` : unchanged,
     isCorrection && correctionText(corrections),
     isChange &&
       !isCorrection &&

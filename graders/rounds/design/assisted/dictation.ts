@@ -35,7 +35,7 @@ const listOf = <Item extends z.ZodType>(item: Item): z.ZodOptional<z.ZodArray<It
 
 const DictatedBox = z.strictObject({
   name: Name,
-  kind: z.preprocess(kindOfProduct, z.enum(BOX_KINDS)).optional(),
+  kind: z.preprocess(kindOfProduct, z.enum(BOX_KINDS).optional()).optional(),
   machines: Count,
   shards: Count,
   copies: Count.describe("Per shard, with the primary"),
@@ -77,10 +77,11 @@ export const Dictation = z.strictObject({
 });
 export type Dictation = z.infer<typeof Dictation>;
 
-/** A product such as Redis stands for its kind, as it does on a worksheet. "Database" does not say which. */
+/** A product such as Redis stands for its kind, as it does on a worksheet. "Database" states no kind. */
 function kindOfProduct(kind: unknown): unknown {
   if (typeof kind !== "string" || BOX_KINDS.some((it) => it === kind)) return kind;
-  return isVagueKind(kind) || isNearestKind(kind) ? kind : (guessKind(kind) ?? kind);
+  if (isVagueKind(kind)) return undefined;
+  return isNearestKind(kind) ? kind : (guessKind(kind) ?? kind);
 }
 
 function withOwnFieldNames(box: unknown): unknown {

@@ -71,7 +71,10 @@ function withNewBox(sheet: string, { name, kind, remove }: DictatedBox): string 
     .boxes.map((it) => it.name)
     .join(", ")}.`;
   if (kind === undefined || remove === true)
-    throw refusal(`there is no box "${name}"`, `${known} To add a box, give its kind.`);
+    throw refusal(
+      `there is no box "${name}"`,
+      `${known} To add a box, give its kind. For a database, ask whether it is sql or kv.`,
+    );
   const problem = nameProblem(sheet, "", name);
   if (problem !== undefined)
     throw refusal(`a new box cannot be called "${name}"`, `${problem} ${known}`);

@@ -1,3 +1,4 @@
+import { CLAUSES } from "../../../designs/sheet/build/clause-table.ts";
 import { readChange } from "../notation/read-change.ts";
 import type { Drawing } from "../session-event.ts";
 import type { Session } from "../session.ts";
@@ -213,6 +214,10 @@ function drawChange(session: Session, sheet: string, listed: string, line: strin
     text,
     reading = "Begin it with a request's ID and a step's number, or redraw the path.",
   } = readChange(session, line, viewSheet(sheet), viewSheet(listed)) ?? {};
-  if (text === undefined) throw refusal(`kata cannot read "${line}"`, reading);
-  return { sheet: text, remarks: [reading] };
+  // A refusal invites such a line, to which the reading is the list of that clause's options.
+  const asksForOptions = CLAUSES.some(({ name }) =>
+    line.toLowerCase().endsWith(`: ${name.toLowerCase()}`),
+  );
+  if (text === undefined && !asksForOptions) throw refusal(`kata cannot read "${line}"`, reading);
+  return { sheet: text ?? sheet, remarks: [reading] };
 }

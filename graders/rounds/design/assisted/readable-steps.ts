@@ -11,6 +11,7 @@ import {
 import { lineOf, readingAt } from "../../../designs/sheet/line/step-line.ts";
 import type { StepPlace } from "../../../designs/sheet/line/write-label.ts";
 import { printStep, takeValues } from "../../../designs/sheet/reader/print-step.ts";
+import { unescaped } from "../../../designs/sheet/reader/unescaped.ts";
 import { editionNumbered } from "../../../designs/task/editions/editions.ts";
 import { taskInEdition } from "../../../designs/task/editions/task-in-edition.ts";
 import type { System } from "../../../designs/task/system.ts";
@@ -77,12 +78,12 @@ export function withReadableLabels(system: System, sheet: string): string {
 function stepSentence(system: System, sheet: string, diagram: Diagram, step: Step): string {
   const ends = `${step.from} → ${step.to}`;
   const place = placeOf(system, sheet, diagram, step);
-  if (place === undefined || !place.dialect.isTyped) return `${ends}: ${step.text}`;
+  if (place === undefined || !place.dialect.isTyped) return `${ends}: ${unescaped(step.text)}`;
   const { parts, note } = sentenceOf(place);
-  if (parts.length === 0) return `${ends}: “${step.text}” (kata cannot read this yet)`;
+  if (parts.length === 0) return `${ends}: “${unescaped(step.text)}” (kata cannot read this yet)`;
   // The note leaves out a plain call's words, which are its name.
   const words = note || readingAt(place, step).ignored.join(" ");
-  const remark = meaningfulWords(words).length > 0 ? ` (${words})` : "";
+  const remark = meaningfulWords(words).length > 0 ? ` (${unescaped(words)})` : "";
   return `${ends}: ${parts.map(partWords).join(" + ")}${ownCase(place)}${remark}`;
 }
 
