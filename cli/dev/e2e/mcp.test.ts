@@ -73,7 +73,7 @@ test("a whole round survives a kill, hides its answers, and keeps the opinion ou
     "Cline",
   );
   expect(await assistant.call("start_round")).toMatch(
-    /resumes[^]*Candidate: That is my answer[^]*mode=insert[^]*I pull the plug/,
+    /resumes[^]*Candidate: That is my answer[^]*insert links[^]*I pull the plug/,
   );
   expect(assistant.blocks.length).toBeGreaterThan(1);
   expect(await assistant.call("next_question", { leaveOpen: true })).not.toContain(
