@@ -203,7 +203,8 @@ export class LiveRound {
     if (!isAssisted && event.at - this.#spokeAt > MESSAGE_GROUP_MS) this.#marks.line = turns.length;
     this.#spokeAt = event.at;
     // The result of the last question is set apart from the next question.
-    for (const it of speech) turns.push(event.kind === "closed" ? { ...it, tone: "outcome" } : it);
+    const isOutcome = event.kind === "closed" || event.kind === "result";
+    for (const it of speech) turns.push(isOutcome ? { ...it, tone: "outcome" } : it);
     const isNextPart = event.kind === "remark" && event.isQuestion === true;
     if (QUESTIONS.includes(event.kind) || isNextPart) this.#marks.question = turns.length - 1;
     if (speech.at(-1)?.tone === "heading") this.#marks.heading = turns.length - 1;

@@ -1,6 +1,8 @@
 import { KEY_ESTIMATES } from "../../../designs/task/key-estimates.ts";
+import { lateResults } from "../challenges/late-results.ts";
 import { watchSheet } from "../first-design/watch-sheet.ts";
 import { undoEntries } from "../notation/place-entries.ts";
+import { ownDesign } from "../own-design.ts";
 import type { SectionId } from "../plan-sections.ts";
 import { inputsOf } from "../probes/write-probe.ts";
 import type { Due, UntimedEvent } from "../session-event.ts";
@@ -76,13 +78,16 @@ const BLANK_PARTS: Readonly<Partial<Record<SectionId, { part: string; text: stri
   },
 };
 
-/** Questions about the candidate's own sheet come before follow-ups. */
+/** A result that is still owed comes first, then a question about the candidate's sheet, and then a follow-up. */
 function dueQuestion(session: Session, sheet: SheetView, now: number): Due | undefined {
   const { open, at, busyUntil, isTesting, isInLastSection } = session;
   if (open !== undefined) {
     const due = dueForProbe(session, open, sheet, now);
     return isAskingWeakest(session) ? { ...due, events: closeWeakest(session, sheet) } : due;
   }
+  const design = ownDesign(session, sheet);
+  const results = design === undefined ? [] : lateResults(session, design);
+  if (results.length > 0) return { at: now, events: results };
   const probe = nextProbe(session, sheet);
   if (probe.length > 0) return { at: Math.max(now, busyUntil), events: probe };
   if (!isTesting)
