@@ -14,8 +14,6 @@ import { type SheetView, viewSheet } from "../sheet-view.ts";
 import { weakestProbe } from "../weakest/weakest-probe.ts";
 import { awaitedAnswer, readField } from "./awaited-answer.ts";
 
-const UNJUDGED = "I keep that for your report, but I cannot judge words.";
-
 /* Each event of these generators must be applied before the next is taken. */
 
 /** The candidate's words, for the report alone. */
@@ -46,7 +44,10 @@ export function* hearNote(
         ? "Noted, but not as your answer. To answer, give only the figure."
         : `Noted, but not as your answer. ${refusal}`,
     );
-  } else yield remark(sentences(UNJUDGED, awaited.kind === "words" && "Anything to add?"));
+  } else
+    yield remark(
+      sentences("I keep that for your report.", awaited.kind === "words" && "Anything to add?"),
+    );
 }
 
 /** Puts a table or an operation on the sheet, once its last line has come. */

@@ -9,10 +9,10 @@ async function repliesTo(...typed: string[]): Promise<string[]> {
   return events.flatMap((it) => (it.kind === "remark" ? it.text : []));
 }
 
-test("an explanation is kept, and the reply says that nobody has judged it", async () => {
+test("an explanation is kept without a word of approval", async () => {
   const claim = "Redis Pub/Sub keeps the messages until the phone comes back";
   expect(await repliesTo("next", "next", "next", "next", "ready", claim)).toEqual([
-    "I keep that for your report, but I cannot judge words. Anything to add?",
+    "I keep that for your report. Anything to add?",
   ]);
 });
 
