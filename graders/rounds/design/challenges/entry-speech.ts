@@ -27,7 +27,8 @@ export function itemSpeech({ blueprint, subject }: OwnDesign, item: OpenItem): s
     blueprint.task.incidents?.[failure?.finding.check.replace("incident.", "") ?? ""];
   const broken =
     failure && sentences(incident?.story, asSentence(failure.headline), failure.sentence);
-  if (item.kind === "partitionKey" || item.says.rule === "ask-partition-keys")
+  const isKeyMissing = item.kind === "partitionKey" && item.says.rule !== "shard-key-unknown";
+  if (isKeyMissing || item.says.rule === "ask-partition-keys")
     return `What is the partition key of ${box ?? "each store"}?`;
   switch (item.kind) {
     case "failure":
