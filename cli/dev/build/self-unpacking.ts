@@ -1,6 +1,7 @@
 import { constants, gzipSync } from "node:zlib";
 import { RESTORE_BYTES, sortBlock } from "./block-sort.ts";
 import { EXPAND_WORDS, shortenWords } from "./shorten-words.ts";
+import { countZeros, RESTORE_ZEROS } from "./zero-runs.ts";
 
 /** The printable characters of ASCII, without those that could end a string or a script element. */
 const DIGITS = Array.from({ length: 94 }, (_, at) => String.fromCharCode(33 + at))
@@ -12,12 +13,14 @@ const PAIR_BITS = 13;
 /** A script that unpacks and runs this one. People send these pages by mail, and that makes them less than half as large. */
 export function selfUnpacking(script: string): string {
   const { ranks, firstRow } = sortBlock(shortenWords(script));
-  // After sorting, only runs repeat.
-  return `${declareBytes(gzipSync(ranks, { strategy: constants.Z_RLE }))}
+  // After sorting, only runs repeat, and those are already counted.
+  const packed = gzipSync(countZeros(ranks), { strategy: constants.Z_HUFFMAN_ONLY });
+  return `${declareBytes(packed)}
+${RESTORE_ZEROS}
 ${RESTORE_BYTES}
 ${EXPAND_WORDS}
 const unpacked = new Blob([bytes]).stream().pipeThrough(new DecompressionStream("gzip"));
-const ranks = new Uint8Array(await new Response(unpacked).arrayBuffer());
+const ranks = restoreZeros(new Uint8Array(await new Response(unpacked).arrayBuffer()), ${ranks.length});
 const textContent = expandWords(restoreBytes(ranks, ${firstRow}));
 const element = Object.assign(document.createElement("script"), { type: "module", textContent });
 document.querySelector("script[type=module]").replaceWith(element);`;
