@@ -10,7 +10,6 @@ import {
 import {
   type Command,
   completeSheet,
-  interviewerOf,
   type SessionEvent,
   type Session,
 } from "../../../../graders/rounds/index.ts";
@@ -123,6 +122,5 @@ function lockedStagesOf(session: Session | undefined): Stage[] {
 /** The running session, if kata's own interviewer leads it and so controls what the candidate sees. */
 export function useWithholdingSession(): Session | undefined {
   const session = use(RoundContext)?.live?.session;
-  if (session === undefined || session.isDone) return undefined;
-  return interviewerOf(session).watchesSheet ? session : undefined;
+  return session?.isReactive === true && !session.isDone ? session : undefined;
 }
