@@ -98,9 +98,8 @@ export { isAboutRight, unaskedSilence } from "./design/interviewer/next-probe.ts
 
 export { weakPoints } from "./design/probes/weak-points.ts";
 export { type DiscussionQuestion, selfRating } from "./design/report/discussion.ts";
-export { pickWeakest, stepPick, stepsAt } from "./design/weakest/pick-weakest.ts";
+export { stepPick } from "./design/weakest/pick-weakest.ts";
 export { type Turn, turnEvent } from "./design/assisted/turn-events.ts";
-export { weakestProbe } from "./design/weakest/weakest-probe.ts";
 export { isWhy } from "./design/probes/why/next-discussion.ts";
 export { questionIn, tickedQuestionId } from "./design/challenges/item-options.ts";
 export { type OpenEntry, openEntry, stepInQuestion } from "./design/challenges/open-entry.ts";

@@ -1,7 +1,7 @@
 import { MAX_ON_YOUR_WORD } from "../../designs/review/challenges/challenge-checks.ts";
 import { PASS_MARK_PERCENT } from "../../designs/review/points/pass-mark.ts";
 import { pointsOf, type RoundScore } from "../../rounds/design/report/score-round.ts";
-import { type WeakestResult, weakestResult } from "../../rounds/design/weakest/weakest-result.ts";
+import { type WeakestResult, weakestResult } from "../../rounds/design/report/weakest-result.ts";
 import { challengeGuides } from "../../worksheets/challenge-guides.ts";
 import { type ChallengeResult, type Results, resultsOf } from "./challenge-results.ts";
 import { choosePractice, type Practice, practiceFor } from "./choose-practice.ts";

@@ -4,7 +4,7 @@ import { resultLook } from "../../rounds/design/report/result-states.ts";
 import { roundReport } from "../../rounds/design/report/round-report.ts";
 import { scoreRound } from "../../rounds/design/report/score-round.ts";
 import type { Session } from "../../rounds/design/session.ts";
-import type { WeakestResult } from "../../rounds/design/weakest/weakest-result.ts";
+import type { WeakestResult } from "../../rounds/design/report/weakest-result.ts";
 import { challengePage } from "./challenge-page.ts";
 import type { Results } from "./challenge-results.ts";
 import { choosePractice, type Practice } from "./choose-practice.ts";

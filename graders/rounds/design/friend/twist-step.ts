@@ -1,15 +1,13 @@
 import { createVariant } from "../../../designs/task/variant.ts";
 import { formatQuantity } from "../../../designs/quantity/format-quantity.ts";
 import type { SectionId } from "../plan-sections.ts";
-import { bringTwist } from "../interviewer/next-probe.ts";
+import { chooseTwist } from "../interviewer/choose-twist.ts";
 import type { Session } from "../session.ts";
-import { viewSheet } from "../sheet-view.ts";
 import type { GuideStep } from "./guide-step.ts";
 
 /** Which of the system's twists this round has. The seed decides, so both sides get the same. */
 export function twistIndex(session: Session): number {
-  const brought = bringTwist(session, viewSheet("")).find((it) => it.kind === "twist");
-  return session.twist ?? brought?.index ?? 0;
+  return session.twist ?? chooseTwist(session) ?? 0;
 }
 
 export function twistStep(session: Session, section: SectionId): GuideStep | undefined {

@@ -1,10 +1,10 @@
 import { asSentence } from "../../../designs/text/phrases.ts";
 import type { FailurePlace } from "../probes/probe.ts";
-import type { RoundScore } from "../report/score-round.ts";
-import { sheetAgenda } from "../report/sheet-agenda.ts";
+import type { RoundScore } from "./score-round.ts";
+import { sheetAgenda } from "./sheet-agenda.ts";
 import type { WeakestPick } from "../session-event.ts";
 import type { Session } from "../session.ts";
-import { failurePlace, isPicked } from "./failure-place.ts";
+import { failurePlace, isPicked } from "../weakest/failure-place.ts";
 
 /** Whether the candidate knew where their first design was weakest. */
 export interface WeakestResult {

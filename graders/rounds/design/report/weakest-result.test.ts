@@ -3,9 +3,9 @@ import { sheetWith } from "../../../fixtures/played-round.ts";
 import { BLANK_ROUND, SHORTENER, shortenerSheet } from "../../../fixtures/round-sheets.ts";
 import { newSession } from "../../../fixtures/typed-session.ts";
 import { ownDesign } from "../own-design.ts";
-import { scoreRound } from "../report/score-round.ts";
+import { scoreRound } from "./score-round.ts";
 import type { Level, SessionEvent, UntimedEvent, WeakestPick } from "../session-event.ts";
-import { weakestProbe } from "./weakest-probe.ts";
+import { weakestProbe } from "../weakest/weakest-probe.ts";
 import { weakestResult } from "./weakest-result.ts";
 
 function probeFor(level: Level, text: string, ...events: UntimedEvent[]) {
