@@ -63,6 +63,8 @@ test.each([
   ["writeRps", "40/s, so 120/s at peak"],
   ["writeRps", "100M / 2.5M = 40/s, so 120/s"],
   ["storage", "6 TB, with replication 18 TB"],
+  ["storage", "6 TB, with 3 replicas 18 TB"],
+  ["writeRps", "40/s, scratch that"],
 ])("%s: %j is refused", (id, typed) => {
   expect(read(id, typed).isRead).toBe(false);
 });

@@ -43,7 +43,7 @@ const NUMBER_WORD =
   /^(?:one|two|three|four|five|six|seven|eight|nine|ten|eleven|twelve|\w+teen|(?:twen|thir|for|fif|six|seven|eigh|nine)ty|half|twice|double)$/;
 /** Words that take a figure back, or change it. */
 const DOUBT =
-  /\b(?:no|not|never|wrong|wait|sorry|actually|or|but|too|plus|minus|times|more|less|per|each|half|halved|twice|(?:doubl|tripl|multipl|divid)\w+)\b|n['’]t\b/i;
+  /\b(?:no|not|never|wrong|wait|sorry|scratch|forget|ignore|instead|rather|actually|or|but|too|plus|minus|times|more|less|per|each|half|halved|twice|(?:doubl|tripl|multipl|divid)\w+)\b|n['’]t\b/i;
 /** Words that may come before a figure, and leave it as it is. */
 const LEAD_IN = new Set(
   (
@@ -75,7 +75,10 @@ function answerIn(typed: string, estimate: Estimate): Figure | undefined {
   // Each condition has its own answer.
   if (/\bif\b.*\bif\b/i.test(typed)) return undefined;
   if (QUESTION.test(typed)) return undefined;
-  const clauses = estimateClauses(typed).filter(({ role }) => role !== "premise");
+  const all = estimateClauses(typed);
+  // "With 3 replicas 18 TB" is a condition and its own answer.
+  if (all.some(({ text }) => /^(?:if|with)\b/i.test(text) && numbersIn(text) > 1)) return undefined;
+  const clauses = all.filter(({ role }) => role !== "premise");
   const stated = clauses.filter(({ text }) => clauses.length === 1 || numbersIn(text) > 0);
   if (clauses.some((it) => !stated.includes(it) && changesFigure(it.text))) return undefined;
   const answer = stated.findLast(({ role }) => role === "result") ?? stated[0];
