@@ -96,7 +96,17 @@ function withFirstDetails(
   const isNoRepair = (text: string): boolean =>
     [...named.keys()].every((key) => namedFailures(session, text).has(key)) &&
     (standingOf(session, text).isComputed || !wasComputed);
-  return [detailed, sized].find(isNoRepair) ?? own;
+  // A size that suits the design as it is now may not suit the first design.
+  const real = new Set([...failuresIn(session, own), ...failuresIn(session, after)]);
+  const addsNoFailure = (text: string): boolean =>
+    failuresIn(session, text).every((it) => real.has(it));
+  return [detailed, sized].find((text) => isNoRepair(text) && addsNoFailure(text)) ?? own;
+}
+
+function failuresIn(session: Session, text: string): string[] {
+  const { agenda = [] } = ownDesign(session, { text }) ?? {};
+  const failures = agenda.flatMap(({ items }) => items).filter(({ kind }) => kind === "failure");
+  return failures.map(({ key, place }) => `${key} ${place.box}`);
 }
 
 /** The box of each failure that the candidate may have heard of: from `compute`, or in an entry that did not pass when it was posed. */
