@@ -14,10 +14,11 @@ const NAMINGS: readonly ((item: Titled) => string)[] = [
 
 /** The slug of the system or kata that a model has named. An unknown or ambiguous name stays as it is. */
 export function findSlug(name: string, items: readonly Titled[]): string {
-  for (const nameOf of NAMINGS) {
-    const [match, rival] = items.filter((it) => isSameName(subjectOf(nameOf(it)), subjectOf(name)));
-    if (match !== undefined) return rival === undefined ? match.slug : name;
-  }
+  for (const plain of [subjectOf, stemOf])
+    for (const nameOf of NAMINGS) {
+      const [match, rival] = items.filter((it) => isSameName(plain(nameOf(it)), plain(name)));
+      if (match !== undefined) return rival === undefined ? match.slug : name;
+    }
   return name;
 }
 
@@ -30,4 +31,9 @@ export async function findKataSlug(name: string, katas: KatasApi): Promise<strin
 
 function subjectOf(title: string): string {
   return title.replace(/^(design )?(an? |the )?/i, "");
+}
+
+/** "A payment system" and "payments" have the same stem. */
+function stemOf(title: string): string {
+  return subjectOf(title).replace(/(?:s|[ -](?:system|service|app|platform))$/i, "");
 }

@@ -15,6 +15,7 @@ test("every system and kata is found by its title, and by its slug in another ca
 test("a title that two items share names neither", () => {
   const items = ["one", "two"].map((slug) => ({ slug, title: "Chat" }));
   expect(findSlug("chat", items)).toBe("chat");
+  expect(findSlug("a payment system", [{ slug: "payments", title: "Payments" }])).toBe("payments");
 });
 
 test("a round can be held with lists as text, and names in another case", async () => {
