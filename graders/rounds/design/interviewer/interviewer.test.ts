@@ -97,11 +97,10 @@ describe("about a design", () => {
       ],
       SOUND,
     );
-    expect(said[0]).toBe(
-      "What gives way first at ten times the traffic: Web, Redis, MySQL, Kafka or Counter?",
-    );
+    // kata has sized the weakest box, so no prediction is right or wrong.
+    expect(said[0]).toBe("What gives way first at ten times the traffic?");
     expect(said[1]).toMatch(
-      /^Yes, Counter\. Counter, which I sized for you, .* 9\.9 times today's peak/,
+      /^Let's see\. Counter, which I sized for you, .* 9\.9 times today's peak/,
     );
     expect(events.find(({ kind }) => kind === "twist")?.at).toBe(3.5 * MINUTE);
     expect(said.at(-1)).toMatch(/^A requirement changes: .*What does that change in your design\?/);

@@ -110,7 +110,9 @@ test("in edition 3, a box that no traffic fills gets no question about growth", 
 });
 
 test("a sentence that names a box is no prediction, and its number is", async () => {
-  const round = begin(shortenerSheet());
+  const round = begin(
+    shortenerSheet().replace("| Counter | worker | |", "| Counter | worker | 40 |"),
+  );
   await round.passUntil("growth");
   await round.say("The database, I think, since Web is stateless");
   expect(round.floor().awaited).toEqual({

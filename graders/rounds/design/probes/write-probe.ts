@@ -45,12 +45,16 @@ export function growthProbe(design: DesignVerdict): Probe | undefined {
   if (design.weakest === undefined) return undefined;
   const { box } = design.weakest;
   const { hint, scene = "" } = adviceOn("growth");
+  const isSizedByKata = design.boxes.find(({ name }) => name === box)?.size?.isStated === false;
   return {
     key: "growth",
     topic: "talk",
     hint,
     ...growthOutcome(design.weakest, design.boxes),
-    ...prediction(scene, "growth", design, [box]),
+    // Nobody can predict a size that kata has chosen.
+    ...(isSizedByKata
+      ? { ask: `${scene}?`, boxes: [box] }
+      : prediction(scene, "growth", design, [box])),
   };
 }
 
