@@ -55,7 +55,7 @@ test("a part without a real quotation is left out alone, and can follow", async 
   });
   expect(second).toContain("depth: its first score is final");
   expect(second.match(/You said: .*?”|rates it \d/g)).toEqual([
-    `You said: “${quote}”`,
+    "You said: “Redis Pub/Sub keeps the messages until the phone comes back.”",
     "rates it 2",
   ]);
 });

@@ -1,17 +1,14 @@
 import { readBoard } from "../../graders/designs/index.ts";
 import {
   canSkip,
-  findQuote,
+  isEvidence,
   ownDesign,
   refusal,
   stepPick,
   type WeakestPick,
-  wordsOf,
 } from "../../graders/rounds/index.ts";
 import { isSameName, matchName } from "./match-name.ts";
 import type { Round } from "./round.ts";
-
-const MIN_QUOTE_WORDS = 4;
 
 interface Named {
   readonly predictedBox?: string | undefined;
@@ -56,10 +53,10 @@ export function explanationIn(
   quote: string | undefined,
   warn: (text: string) => void,
 ): string | undefined {
-  if (!quote) return undefined;
+  if (!quote || (session.open ?? session.followUp)?.isAnswered === true) return undefined;
   if (!canSkip(session, ownDesign(session, sheet)))
     warn("`explained` was ignored: the last question could not be skipped.");
-  else if (wordsOf(quote).length < MIN_QUOTE_WORDS || findQuote(session, quote) === undefined)
+  else if (!isEvidence(session, quote))
     warn("`explained` was ignored: quote at least four recorded words of the candidate in a row.");
   else return quote;
   return undefined;

@@ -22,7 +22,7 @@ export {
 export { Dictation } from "./design/assisted/dictation.ts";
 export { drawnFrom } from "./design/drawn-from.ts";
 export { drawDictation, type DrawnDictation } from "./design/assisted/draw-dictation.ts";
-export { candidateText, findQuote, wordsOf } from "./design/assisted/quotations.ts";
+export { candidateText, isEvidence } from "./design/assisted/quotations.ts";
 export { refusal } from "./design/assisted/refusal.ts";
 export { unquotedSentences } from "./design/assisted/unquoted-sentences.ts";
 export { changedSteps, withReadableLabels } from "./design/assisted/readable-steps.ts";
@@ -100,6 +100,7 @@ export { weakPoints } from "./design/probes/weak-points.ts";
 export { type DiscussionQuestion, selfRating } from "./design/report/discussion.ts";
 export { stepPick } from "./design/weakest/pick-weakest.ts";
 export { type Turn, turnEvent } from "./design/assisted/turn-events.ts";
+export { withheldInputs } from "./design/interviewer/hear-field.ts";
 export { isWhy } from "./design/probes/why/next-discussion.ts";
 export { questionIn, tickedQuestionId } from "./design/challenges/item-options.ts";
 export { type OpenEntry, openEntry, stepInQuestion } from "./design/challenges/open-entry.ts";
@@ -129,11 +130,13 @@ export {
   type SessionSetup,
   SPEAKERS,
   type UntimedEvent,
+  CONCERN_KINDS,
   type WeakestPick,
 } from "./design/session-event.ts";
 export {
   appendSessionEvent,
   isSessionEvent,
+  Concerns,
   FalseClaims,
   Ratings,
   readSessionLog,

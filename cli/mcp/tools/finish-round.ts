@@ -2,6 +2,7 @@ import { posix } from "node:path";
 import { z } from "zod";
 import {
   assistantOpinion,
+  CONCERN_KINDS,
   ownDesign,
   unposedEntries,
   revisionOf,
@@ -33,8 +34,10 @@ const MAX_SENTENCES = 5;
 
 const DEBRIEF =
   "Now tell the candidate this as it is, with the same level, each thing to work on, and the report's path. Call your ratings and corrections your opinion. Add no praise to soften a poor result. `kata mock --report` lets them rate their answers against model answers: do not do that for them.";
+const ASK_FOR_RUBRIC =
+  "Now call finish_round with `rubric`, before any debrief. For each row that came up, give the `score` that fits most of the conversation, a `quote` of at least four recorded words of the candidate, and one sentence each, addressed to them, as `reason` and `nextStep`. Rate what they reached unaided. Confidence, fluency and jargon do not count.";
 const ASK_FOR_CLAIMS =
-  "Send `falseClaims`: each false technical statement of the candidate, with its `quote`, a one-sentence `correction`, and `wasRetracted` if they took it back. Send [] if there was none.";
+  "Send `falseClaims`: each false technical statement of the candidate, with its `quote`, a one-sentence `correction`, and `wasRetracted` if they took it back. Send [] if there was none. As `concerns`, send at most three others, each with its `quote` and the `problem` in one sentence: a `design flaw` that you are sure of and that kata has not named, or a `weak answer`, such as a trade-off without its cost.";
 
 /* The result that asks for these explains them, since a schema is sent before the first question. */
 const Text = z.string().trim().max(2000);
@@ -51,39 +54,42 @@ const FalseClaim = z.strictObject({
   wasRetracted: z.boolean().optional(),
 });
 
+const Concern = z.strictObject({ kind: z.enum(CONCERN_KINDS), quote: Text, problem: Text.min(1) });
+
 export const FINISH_ROUND = defineTool({
   name: "finish_round",
   title: "Finish the interview",
   description:
-    "Call it without arguments to check the board, then with `revision` to end the interview for good, then with `rubric` and `falseClaims` for the debrief.",
+    "Call it without arguments to check the board, then with `revision` to end the interview for good, then with `rubric`, `falseClaims` and `concerns` for the debrief.",
   input: z.strictObject({
     revision: z.string().max(20).optional(),
     rubric: z.array(Rating).max(20).optional(),
     falseClaims: z.array(FalseClaim).max(20).optional(),
+    concerns: z.array(Concern).max(20).optional(),
   }),
   isReadOnly: false,
   tellsClock: true,
-  async run(call, { revision, rubric = [], falseClaims }) {
+  async run(call, { revision, rubric = [], falseClaims, concerns = [] }) {
     const { rounds } = call.workspace;
     const round = await latestRound(call);
     const { session, sheet, stored } = round;
     const { id } = stored;
-    const hasOpinion = rubric.length > 0 || (falseClaims ?? []).length > 0;
+    const hasOpinion = [...rubric, ...(falseClaims ?? []), ...concerns].length > 0;
     // A model may fill each array with [], which then says nothing about false claims.
-    const isRating = hasOpinion || (falseClaims && assistantOpinion(session)) !== undefined;
+    const saysNoneWasFalse = falseClaims !== undefined && assistantOpinion(session) !== undefined;
     if (!session.isDone) {
       if (revision !== revisionOf(sheet.text))
         return paragraphs(lastCheck(round), hasOpinion && "Your opinion is not recorded yet.");
       await round.log([{ kind: "snapshot", of: "final", text: sheet.text }, { kind: "done" }]);
     }
     await rounds.finish({ id });
-    if (!isRating) return await resultText(call, round, []);
+    if (!hasOpinion && !saysNoneWasFalse) return await resultText(call, round, []);
     const ratings = rubric.map((it) => ({
       ...it,
       row: rowMeant(session, it.row),
       reason: it.reason ?? "",
     }));
-    const problems = await rounds.addOpinion({ id, ratings, falseClaims });
+    const problems = await rounds.addOpinion({ id, ratings, falseClaims, concerns });
     return await resultText(call, await Round.read(call, id), problems);
   },
 });
@@ -158,7 +164,7 @@ async function resultText(
       ...partsMarkdown(debrief.details.filter(({ title }) => title === "What was found")),
       report,
       leftOut,
-      rubricText(session.system.rubric),
+      rubricText(ASK_FOR_RUBRIC, session.system.rubric),
       ASK_FOR_CLAIMS,
     );
   const unrated = session.system.rubric.filter(({ id }) =>
@@ -166,7 +172,11 @@ async function resultText(
   );
   return paragraphs(
     leftOut,
-    debrief.reached?.conversation === undefined && rubricText(unrated),
+    debrief.reached?.conversation === undefined &&
+      rubricText(
+        "A level needs more than half of the rows. If any of these came up, send it first. Otherwise go on to the debrief.",
+        unrated,
+      ),
     opinion.falseClaims === undefined && ASK_FOR_CLAIMS,
     ...firstScreenMarkdown(debrief),
     report,
@@ -193,9 +203,9 @@ function gradeText(session: Session, sheet: string): string {
 }
 
 /** Empty if there are no rows. */
-function rubricText(rows: Session["system"]["rubric"]): string {
+function rubricText(request: string, rows: Session["system"]["rubric"]): string {
   return bulletList(
-    "Now call finish_round with `rubric`, before any debrief. For each row that came up, give the `score` that fits most of the conversation, a `quote` of at least four recorded words of the candidate, and one sentence each, addressed to them, as `reason` and `nextStep`. Rate what they reached unaided. Confidence, fluency and jargon do not count.",
+    request,
     rows.map(
       ({ id, anchors }) => `${id}: ${anchors.map((text, at) => `(${at + 1}) ${text}`).join(" ")}`,
     ),

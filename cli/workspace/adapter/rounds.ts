@@ -2,7 +2,7 @@ import { existsSync } from "node:fs";
 import { join } from "node:path";
 import { z } from "zod";
 import { Mutex } from "../../../graders/model/index.ts";
-import { FalseClaims, LEVELS, Ratings } from "../../../graders/rounds/index.ts";
+import { Concerns, FalseClaims, LEVELS, Ratings } from "../../../graders/rounds/index.ts";
 import type { RoundsApi } from "../api/rounds.ts";
 import type { ChangeWatch } from "./files/change-watch.ts";
 import { checked } from "./checked.ts";
@@ -15,7 +15,11 @@ const Entries = ById.extend({
   position: z.int().positive(),
   events: z.array(z.unknown()).max(10_000).readonly(),
 });
-const Opinion = ById.extend({ ratings: Ratings, falseClaims: FalseClaims.optional() });
+const Opinion = ById.extend({
+  ratings: Ratings,
+  falseClaims: FalseClaims.optional(),
+  concerns: Concerns.optional(),
+});
 const SelfRating = ById.extend({
   question: z.string().max(10_000),
   made: z.array(z.int()).max(100).readonly(),

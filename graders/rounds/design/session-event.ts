@@ -44,6 +44,15 @@ export interface FalseClaim {
   readonly wasRetracted?: boolean | undefined;
 }
 
+export const CONCERN_KINDS = ["design flaw", "weak answer"] as const;
+
+/** Something else that an assistant holds against the candidate: a flaw that kata has not found, or a weak answer. */
+export interface Concern {
+  readonly kind: (typeof CONCERN_KINDS)[number];
+  readonly quote: string;
+  readonly problem: string;
+}
+
 /** The box or the step that the candidate takes for the weakest of their design. */
 export interface WeakestPick {
   /** For a step, the box that it goes to. */
@@ -213,6 +222,7 @@ export type SessionEvent = { readonly at: number; readonly epochMs?: number } & 
       readonly kind: "opinion";
       readonly ratings: readonly RubricRating[];
       readonly falseClaims?: readonly FalseClaim[] | undefined;
+      readonly concerns?: readonly Concern[] | undefined;
     }
 );
 

@@ -8,6 +8,7 @@ import { KataError } from "../../model/kata-error.ts";
 import { lastingKey } from "./probes/lasting-key.ts";
 import { TOPICS } from "./probes/probe.ts";
 import {
+  CONCERN_KINDS,
   INTERVIEWERS,
   LEVELS,
   OUTCOMES,
@@ -93,6 +94,10 @@ export const Ratings = z
 
 export const FalseClaims = z
   .array(z.object({ quote: text, correction: text, wasRetracted: z.boolean().optional() }))
+  .readonly();
+
+export const Concerns = z
+  .array(z.object({ kind: z.enum(CONCERN_KINDS), quote: text, problem: text }))
   .readonly();
 
 /** The required fields of each kind of event, other than its times. */
@@ -184,7 +189,7 @@ const FIELDS: Readonly<Record<SessionEvent["kind"], z.ZodRawShape>> = {
   undone: { revision: text.optional() },
   computed: { text },
   "self-rating": { question: text, made: z.array(z.int().nonnegative()) },
-  opinion: { ratings: Ratings, falseClaims: FalseClaims.optional() },
+  opinion: { ratings: Ratings, falseClaims: FalseClaims.optional(), concerns: Concerns.optional() },
 };
 const SCHEMAS = new Map(
   Object.entries(FIELDS).map(([kind, fields]) => [

@@ -64,7 +64,10 @@ export function challengePage(
     .filter(
       ({ flaw, wasRaised }) => wasRaised === false && workOn.every(({ text }) => text !== flaw),
     )
-    .map(({ title, flaw }) => `You fixed “${title}” before kata named the flaw. ${flaw}`);
+    .map(
+      ({ title, flaw }) =>
+        `A change of your own fixed “${title}” before kata named the flaw. ${flaw}`,
+    );
   const weakest = weakestResult(review.session, score);
   return {
     headline: `${drawing.headline} ${judgeOfTalk(review)}`,

@@ -64,6 +64,9 @@ export function resultsOf(
   const { exchanges } = exchangesOf(session);
   const asked = new Set(exchanges.map(({ probe }) => probe?.entry));
   const raised = exchanges.flatMap(raisedProbe);
+  const corrected = exchanges
+    .filter(({ events }) => events.some((it) => it.kind === "drawn" && it.isCorrection === true))
+    .map(({ probe }) => probe);
   const hinted = posedChallenges(session).flatMap(({ id, wasHelped }) => (wasHelped ? id : []));
 
   const stateOf = (now: ChallengeVerdict, before?: ChallengeVerdict): ChallengeResult["state"] => {
@@ -83,7 +86,9 @@ export function resultsOf(
 
   const pastFlawOf = (id: string): Pick<ChallengeResult, "flaw" | "wasRaised"> => {
     const probes = raised.filter(({ entry }) => entry === id);
-    const named = probes.find(({ topic }) => topic === "weakness")?.finding;
+    // After a correction, only the first design shows whether the flaw was the candidate's.
+    const told = probes.find((it) => it.finding !== undefined && !corrected.includes(it));
+    const named = told?.topic === "silence" ? `As first drawn: ${told.finding}` : told?.finding;
     const atFirst = flawOf(firstAgenda.find((it) => it.id === id));
     const flaw = atFirst === undefined ? named : `At first: ${atFirst}`;
     return flaw === undefined ? {} : { flaw, wasRaised: probes.length > 0 };
@@ -101,7 +106,7 @@ export function resultsOf(
       const obstacle = isExplained ? source && obstacleOf(source) : undefined;
       const finding = obstacle && (source === entry ? obstacle : `At first: ${obstacle}`);
       const { basis, toExplain } = challenge;
-      const said = finding ?? toExplain?.ask;
+      const said = finding ?? (toExplain && `kata cannot test this: ${toExplain.ask}`);
       const isCleared = entry.state === "passed" || entry.state === "on-your-word";
       const isFixedLate =
         final.design?.challenges.some((it) => it.id === id && it.state === "passed") === true;
@@ -127,8 +132,10 @@ export function resultsOf(
 /** The question of an exchange, if it pointed the candidate to something that their design lacked. */
 function raisedProbe({ probe, events }: Exchange): Probe[] {
   if (probe === undefined || probe.topic === "talk" || probe.key.startsWith("twist")) return [];
-  // An assistant may draw the candidate's own idea before it gets to kata's question.
   const kinds = new Set(events.map(({ kind }) => kind));
+  // A candidate who is first given only the scenario may find the failure alone.
+  if (probe.figure !== undefined && !kinds.has("figure") && !kinds.has("hint")) return [];
+  // An assistant may draw the candidate's own idea before it gets to kata's question.
   return kinds.has("drawn") && !kinds.has("turn") && !kinds.has("hint") ? [] : [probe];
 }
 

@@ -59,7 +59,11 @@ export function practiceFor(
   const stage = stages.find((it) => it.id !== undefined && it.id === challenge?.stage);
   // Any box can fail at the peak, so a stage with that check may be about another box.
   if (cause?.lesson && (cause.check === "peak" || !stage || stageFor(cause, [stage]) === -1))
-    return { title, why: "Start with what broke.", ...reading(LESSONS[cause.lesson]) };
+    return {
+      title,
+      why: "Read the lesson on this kind of failure.",
+      ...reading(LESSONS[cause.lesson]),
+    };
   if (challenge === undefined) {
     const lesson =
       id === "basic.apiAndTables"

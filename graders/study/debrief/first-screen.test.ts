@@ -47,7 +47,9 @@ test("a flaw that the candidate picked and fixed by themselves is told, but not 
     { kind: "weakest", box: "MySQL" },
     posed("talk"),
   );
-  expect(ownFindings.join("\n")).toMatch(/^You picked MySQL.*you were right.*\nYou fixed .*MySQL/);
+  expect(ownFindings.join("\n")).toMatch(
+    /^You picked MySQL.*you were right.*\nA change of your own fixed .*MySQL/,
+  );
   expect([workOn, practice]).toEqual([[], []]);
 });
 

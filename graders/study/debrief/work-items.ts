@@ -4,7 +4,7 @@ import type { Practice, Way } from "./choose-practice.ts";
 
 /** One thing to work on. These come first in a report, and are never shortened or left out. */
 export interface WorkItem {
-  readonly kind: "false-claim" | "skill" | "challenge" | "practice";
+  readonly kind: "false-claim" | "concern" | "skill" | "challenge" | "practice";
   readonly tone: "bad" | "warn";
   /** How it went, or whose opinion it is. */
   readonly label: string;

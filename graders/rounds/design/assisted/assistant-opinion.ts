@@ -1,4 +1,4 @@
-import type { FalseClaim, RubricRating } from "../session-event.ts";
+import type { Concern, FalseClaim, RubricRating } from "../session-event.ts";
 import type { Session } from "../session.ts";
 
 /** What the user's assistant thought of the conversation. */
@@ -6,6 +6,7 @@ export interface AssistantOpinion {
   readonly ratings: readonly RubricRating[];
   /** Undefined if the assistant has not said whether there were any. */
   readonly falseClaims?: readonly FalseClaim[] | undefined;
+  readonly concerns?: readonly Concern[] | undefined;
 }
 
 /** All that the assistant has sent, which can take several calls. Undefined if it has sent nothing. */
@@ -17,5 +18,6 @@ export function assistantOpinion({ events }: Session): AssistantOpinion | undefi
   return {
     ratings: [...byRow.values()],
     falseClaims: hasChecked ? parts.flatMap(({ falseClaims = [] }) => falseClaims) : undefined,
+    concerns: parts.flatMap(({ concerns = [] }) => concerns),
   };
 }

@@ -1,12 +1,8 @@
 import { type AssistantOpinion, assistantOpinion } from "./assistant-opinion.ts";
-import type { FalseClaim, RubricRating } from "../session-event.ts";
+import type { Concern, FalseClaim, RubricRating } from "../session-event.ts";
 import type { Session } from "../session.ts";
-import { findQuote, wordsOf } from "./quotations.ts";
+import { isEvidence, MIN_QUOTE_WORDS, quotedSentences } from "./quotations.ts";
 import { refusal } from "./refusal.ts";
-
-/** Fewer words can be found in any conversation. */
-const MIN_QUOTE_WORDS = 4;
-const ELLIPSIS = /\.{3}|…/;
 
 export interface CheckedOpinion {
   /** What to add to the log. Undefined if nothing is both new and sound. */
@@ -16,7 +12,7 @@ export interface CheckedOpinion {
 }
 
 /**
- * Keeps each score and each false claim that has a real quotation, so that one bad part loses no other.
+ * Keeps each score, false claim and concern that has a real quotation, so that one bad part loses no other.
  * A score is final, so that the candidate cannot argue it up.
  * @throws KataError `tool-refused` if the interview has not ended
  */
@@ -39,31 +35,32 @@ export function checkOpinion(session: Session, sent: AssistantOpinion): CheckedO
     else if (earlier?.score !== undefined) {
       if (earlier.score !== score) problems.push(`${row}: its first score is final`);
     } else if (score === undefined) ratings.push({ row, reason: rating.reason });
-    else if (wasSaid(session, quote)) ratings.push(rating);
+    else if (isEvidence(session, quote)) ratings.push(rating);
     else problems.push(`${row}: ${noQuote}`);
   }
 
-  const claims: FalseClaim[] = [];
-  for (const claim of sent.falseClaims ?? []) {
-    const earlier = [...(known?.falseClaims ?? []), ...claims];
-    if (!wasSaid(session, claim.quote)) problems.push(`"${claim.quote}": ${noQuote}`);
-    else if (!earlier.some(({ quote }) => isSameQuote(quote, claim.quote))) claims.push(claim);
-  }
+  /** With whole sentences as their quotes, and without those that are already recorded. */
+  const quoted = <Item extends FalseClaim | Concern>(
+    items: readonly Item[] = [],
+    recorded: readonly Item[] = [],
+  ): Item[] => {
+    const kept = new Map<string, Item>();
+    for (const item of items) {
+      const quote = isEvidence(session, item.quote) && quotedSentences(session, item.quote);
+      if (!quote) problems.push(`"${item.quote}": ${noQuote}`);
+      else if (recorded.every((it) => it.quote !== quote))
+        kept.set(JSON.stringify({ ...item, quote }), { ...item, quote });
+    }
+    return [...kept.values()];
+  };
+  const falseClaims = quoted(sent.falseClaims, known?.falseClaims);
+  const concerns = quoted(sent.concerns, known?.concerns);
   const saysNone = sent.falseClaims?.length === 0 && known?.falseClaims === undefined;
-  if (claims.length > 0 || saysNone)
-    return { accepted: { ratings, falseClaims: claims }, problems };
-  return { accepted: ratings.length > 0 ? { ratings } : undefined, problems };
-}
-
-/** A quotation may mark what it leaves out with an ellipsis. */
-function wasSaid(session: Session, quote: string): boolean {
-  const passages = quote.split(ELLIPSIS).filter((it) => wordsOf(it).length > 0);
-  return (
-    passages.some((it) => wordsOf(it).length >= MIN_QUOTE_WORDS) &&
-    passages.every((it) => findQuote(session, it) !== undefined)
-  );
-}
-
-function isSameQuote(one: string, other: string): boolean {
-  return wordsOf(one).join() === wordsOf(other).join();
+  const accepted = {
+    ratings,
+    ...((falseClaims.length > 0 || saysNone) && { falseClaims }),
+    ...(concerns.length > 0 && { concerns }),
+  };
+  const isEmpty = ratings.length + falseClaims.length + concerns.length === 0 && !saysNone;
+  return { accepted: isEmpty ? undefined : accepted, problems };
 }

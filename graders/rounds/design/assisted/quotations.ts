@@ -5,6 +5,13 @@ import { refusal } from "./refusal.ts";
 
 /** The share of a quote's words that a passage must have, in their order, to be the one that was meant. */
 const MIN_QUOTED_SHARE = 0.8;
+/** Fewer words can be found in any conversation. */
+export const MIN_QUOTE_WORDS = 4;
+/** The most sentences that one quote may span. */
+const MAX_SPAN = 4;
+/** A slip in one of these words changes what was said. */
+const DECISIVE =
+  /\d|^(?:no|not|never|without|cannot|(?:do|does|did|is|are|wo|ca|would|should)nt|one|two|three|four|five|six|seven|eight|nine|ten|hundred|thousand|million)$/;
 const ELLIPSIS = /\[?(?:\.{3}|…)\]?/;
 
 /** The candidate's turn that has these words in a row. Letter case and punctuation do not matter. */
@@ -45,9 +52,33 @@ function closestSentence({ events }: Session, passage: string): string | undefin
   return events
     .flatMap((event) => sentencesOf(candidateText(event)))
     .findLast((sentence) => {
-      const missing = diffArrays(words, wordsOf(sentence)).filter(({ removed }) => removed);
-      return 1 - missing.flatMap(({ value }) => value).length / words.length >= MIN_QUOTED_SHARE;
+      const changes = diffArrays(words, wordsOf(sentence));
+      const missing = changes.flatMap(({ removed, value }) => (removed ? value : []));
+      const skipped = changes.slice(1, -1).flatMap(({ added, value }) => (added ? value : []));
+      if ([...missing, ...skipped].some((word) => DECISIVE.test(word))) return false;
+      return 1 - missing.length / words.length >= MIN_QUOTED_SHARE;
     });
+}
+
+/** Whether each passage of a quote was said, and one of them is long enough to show something. */
+export function isEvidence(session: Session, quote: string): boolean {
+  const passages = quote.split(ELLIPSIS).filter((it) => wordsOf(it).length > 0);
+  return (
+    passages.some((it) => wordsOf(it).length >= MIN_QUOTE_WORDS) &&
+    passages.every((it) => findQuote(session, it) !== undefined)
+  );
+}
+
+/** The whole sentences of one turn that a quote is from, so that nothing that it leaves out can change their meaning. */
+export function quotedSentences({ events }: Session, quote: string): string | undefined {
+  const passages = quote.split(ELLIPSIS).filter((it) => wordsOf(it).length > 0);
+  for (let length = 1; length <= MAX_SPAN; length++)
+    for (const sentences of events.map((event) => sentencesOf(candidateText(event))))
+      for (const start of sentences.keys()) {
+        const span = sentences.slice(start, start + length).join(" ");
+        if (passages.every((it) => hasWords(span, it))) return span;
+      }
+  return undefined;
 }
 
 /** What the candidate said in an event, or "". */

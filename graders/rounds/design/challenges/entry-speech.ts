@@ -10,6 +10,7 @@ import type { Diagnostic } from "../../../designs/text/diagnostic.ts";
 import { asSentence } from "../../../designs/text/phrases.ts";
 import type { OwnDesign } from "../own-design.ts";
 import { requestName, sentences } from "../probes/spoken-words.ts";
+import type { Session } from "../session.ts";
 import { type Blocker, blockerOf } from "./blocker.ts";
 import { questionIn } from "./item-options.ts";
 import { definitionOf } from "./open-entry.ts";
@@ -67,6 +68,7 @@ export function itemSpeech({ blueprint, subject }: OwnDesign, item: OpenItem): s
  * @param broken a version that failed, whose technique therefore is not the fix
  */
 export function outcomeSpeech(
+  { isAssisted }: Session,
   design: OwnDesign,
   entry: AgendaEntry | undefined,
   broken?: OwnDesign,
@@ -74,7 +76,7 @@ export function outcomeSpeech(
   const challenge = definitionOf(design, entry);
   if (entry?.challenge === undefined || challenge === undefined) return "That is settled.";
   const blocker = blockerOf(design.agenda, entry);
-  if (blocker !== undefined) return blockedSpeech(design, blocker);
+  if (blocker !== undefined) return blockedSpeech(blocker);
   if (entry.state !== "passed") {
     const news = entry.challenge.reasons.filter(({ rule }) => rule !== "challenge-left-out");
     const reasons = inOwnWords(design.blueprint, news).map(statementOf);
@@ -88,18 +90,18 @@ export function outcomeSpeech(
   const verdict = untested
     ? "Your drawing passes this challenge, as far as I can test it."
     : "Your drawing passes this challenge.";
-  const used = techniqueUsed(design, challenge);
+  // An assistant names no technique.
+  const used = isAssisted ? undefined : techniqueUsed(design, challenge);
   if (used === undefined || (broken && techniqueUsed(broken, challenge)?.name === used.name))
     return verdict;
   const { name, route, hop } = used;
   return `${verdict} The technique: ${name}, in ${requestName(route)}, at the step from ${hop.from.name} to ${hop.to.name}.`;
 }
 
-function blockedSpeech(design: OwnDesign, { entry, item }: Blocker): string {
-  const { failure, place } = item;
+function blockedSpeech({ entry, item: { kind, failure, place } }: Blocker): string {
   const where = place.box === undefined ? "" : `, at ${place.box}`;
   const what =
-    item.kind === "failure" && failure ? asSentence(failure.headline) : itemSpeech(design, item);
+    kind === "failure" && failure ? asSentence(failure.headline) : "A detail is missing.";
   return `I cannot test that until “${entry.title}” is settled${where}. ${what} You get the result then.`;
 }
 

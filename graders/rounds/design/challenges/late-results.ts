@@ -14,7 +14,7 @@ export function lateResults(session: Session, design: OwnDesign): UntimedEvent[]
     const isSettled = entry.items.length === 0;
     if (!isSettled && why === "left") continue;
     const verdict = isSettled
-      ? outcomeSpeech(design, entry)
+      ? outcomeSpeech(session, design, entry)
       : "I can test it now, and it does not pass yet. We will come back to it.";
     const text = `Back to “${entry.title}”. ${verdict}`;
     results.push({ kind: "result", entry: id, isSettled, text });

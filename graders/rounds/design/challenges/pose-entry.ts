@@ -107,7 +107,13 @@ function entryProbe(
   const question = isCandidateFirst
     ? { ask: sentences(scene, HOW_HANDLED), figure: said }
     : { ask: sentences(scene, said) };
-  if (item.kind !== "failure") return { ...probe, topic: "silence", ...question };
+  if (item.kind !== "failure") {
+    // Such a question says what breaks under kata's assumption.
+    const { failure } = item;
+    const isTold = item.kind === "choose" && (item.question.assumes || item.answerBy === "newStep");
+    const finding = isTold && failure && `${asSentence(failure.headline)} ${failure.sentence}`;
+    return { ...probe, topic: "silence", ...question, ...(finding && { finding }) };
+  }
   const weakness = {
     ...probe,
     topic: "weakness",

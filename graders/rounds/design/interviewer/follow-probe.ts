@@ -55,7 +55,10 @@ export function moveOn(session: Session, open: OpenProbe, sheet: SheetView): Unt
     const isUnsolved = probe.entry !== undefined;
     return { kind: "closed", outcome, text, ...(isUnsolved && { unsettled: "left" }) };
   }
-  const text = sentences(outcome === "answered" && NOT_JUDGED, outcomeSpeech(design, entry));
+  const text = sentences(
+    outcome === "answered" && NOT_JUDGED,
+    outcomeSpeech(session, design, entry),
+  );
   return { kind: "closed", outcome, text, ...ifBlocked(entry) };
 }
 
@@ -93,7 +96,7 @@ export function settle(
   const text =
     probe.entry === undefined
       ? "Let me look at your worksheet again."
-      : outcomeSpeech(design, entry, broken);
+      : outcomeSpeech(session, design, entry, broken);
   return { kind: "closed", outcome: "fixed", text, ...ifBlocked(entry) };
 }
 

@@ -40,7 +40,7 @@ export function* hearField(
 }
 
 /** The assumptions behind an estimate that the interviewer has not given yet. */
-function withheldInputs(session: Session, id: string): string[] {
+export function withheldInputs(session: Session, id: string): string[] {
   const given = toldAssumptions(session);
   return inputsOf(session.system, id).filter((it) => !given.includes(it));
 }

@@ -23,10 +23,10 @@ export function readAnswer(text: string, session: Session, sheet: SheetView): Co
   return readChange(session, text, sheet) === undefined ? undefined : { kind: "change", text };
 }
 
-/** `Redis`, `Redis, because it has one copy` or `2 because it has one copy`. */
+/** `Redis`, `Redis, it has one copy` or `2 because it has one copy`. */
 function readBox(text: string, session: Session): Command | undefined {
   const boxes = session.open?.probe.choices ?? [];
-  const [, head = text, reason] = /^(.+?),? (because .+)/is.exec(text) ?? [];
+  const [, head = text, reason] = /^(.+?)(?:,? (?=because )|, )(.+)/is.exec(text) ?? [];
   const named = boxes.find((it) => withoutMarks(it) === withoutMarks(head));
   // Once a box is picked, the numbers on offer are those of its steps.
   const box = named ?? (weakestBox(session) === undefined ? boxes[Number(head) - 1] : undefined);

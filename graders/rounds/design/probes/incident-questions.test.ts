@@ -54,6 +54,8 @@ test("an assistant answers the question, and later redraws the policy", () => {
   const redraw = (text: string) =>
     drawDictation(session, answered, { parts: [{ part: "policy", text, quote }] }).sheet;
   expect(writtenPolicy(redraw("retries=0"))).toBe("retries=0");
-  expect(() => redraw("retries=often")).toThrow("cannot read the policy");
+  const unreadable = { parts: [{ part: "policy", text: "retries=often", quote } as const] };
+  const [leftOut] = drawDictation(session, answered, unreadable).leftOut;
+  expect(leftOut?.error.why).toContain("cannot read the policy");
   expect(writtenPolicy(undoRepairs(answered, redraw("retries=0"), []))).toBe("retries=3");
 });

@@ -19,7 +19,7 @@ export interface Probe {
   readonly options?: readonly string[];
   /** The question without a prediction's list of boxes, or without what a challenge's card shows. */
   readonly scene?: string;
-  /** If it is about a weakness: what goes wrong, without the question. */
+  /** If it names a failure: what goes wrong, without the question. */
   readonly finding?: string;
   /** If `ask` is for a prediction: what the interviewer shows after it. */
   readonly figure?: string;

@@ -37,6 +37,7 @@ export function compareDesigns(score: RoundScore): ReportPart[] {
         ];
   };
   const blocks = [
+    "This compares only what was drawn. The first design includes the details that you gave later for the first time.",
     ...table("box", [first, final].map(boxesOf)),
     ...table(
       "request's path",
@@ -71,7 +72,8 @@ function boxText({ kind, size, use, regions = 1 }: BoxVerdict): string {
     CAPACITIES[kind].role === "store"
       ? `${shards} × ${copies}`
       : `× ${Math.round(shards * copies)}`;
-  return `${kind} ${machines}${regions > 1 ? ` in ${regions} regions` : ""}, ${percent(use)} at peak`;
+  const sizedBy = size.isStated ? "" : " (sized by kata)";
+  return `${kind} ${machines}${regions > 1 ? ` in ${regions} regions` : ""}${sizedBy}, ${percent(use)} at peak`;
 }
 
 /** The steps as they were drawn, in the board's words. kata's reading of them can have steps that the drawing only implies. */

@@ -1,4 +1,5 @@
 import { candidateText } from "../assisted/quotations.ts";
+import { isChallenge } from "../posed-challenges.ts";
 import type { SessionEvent } from "../session-event.ts";
 import { clockText, titleOf } from "../speech.ts";
 import type { DiscussionQuestion } from "./discussion.ts";
@@ -7,11 +8,14 @@ import type { ReportPart } from "./report-part.ts";
 
 /** A question with the candidate's answer beside ours. */
 export function exchangeBlocks(
-  { at, ask, worked, probe, events }: Exchange,
+  exchange: Exchange,
   previous: Exchange | undefined,
   discussed: DiscussionQuestion | undefined,
 ): ReportPart["blocks"] {
-  const yours = answerLines(events);
+  const { at, worked, probe, events } = exchange;
+  const isInOwnWords = exchange.isAssisted && !events.some(({ kind }) => kind === "handover");
+  const ask = isInOwnWords ? topicOf(exchange) : exchange.ask;
+  const yours = answerLines(events, isInOwnWords);
   // A question about what the candidate meant has no answer of ours.
   const columns = worked === "" || probe?.key.startsWith("exact") === true ? 1 : 2;
   return [
@@ -29,11 +33,19 @@ export function exchangeBlocks(
   ];
 }
 
+/** What kata handed the assistant, which need not be what the candidate heard. */
+function topicOf({ ask, probe, events }: Exchange): string {
+  const isChallengePosed = isChallenge(probe?.entry) && probe?.scene !== undefined;
+  if (probe?.entry !== undefined)
+    return isChallengePosed ? probe.scene : "Details that your design had left open.";
+  return events.some(({ kind }) => kind === "turn") ? `The topic: ${ask}` : ask;
+}
+
 /** Each reply follows the words that it answers, since an interviewer asks more than the question's first line. */
-function answerLines(events: readonly SessionEvent[]): string[] {
+function answerLines(events: readonly SessionEvent[], isAssisted: boolean): string[] {
   const lines: string[] = [];
   const isSpoken = events.some(({ kind }) => kind === "spoken");
-  const isAssisted = events.some(({ kind }) => kind === "turn");
+  const wasAsked = events.some((it) => candidateText(it) !== "");
   let asked: string | undefined;
   for (const event of events) {
     const said = candidateText(event);
@@ -47,7 +59,11 @@ function answerLines(events: readonly SessionEvent[]): string[] {
     else if (event.kind === "figure" && !isAssisted) lines.push(`(${event.text})`);
     else if (event.kind === "closed" && event.quote !== undefined)
       lines.push(`(Not asked, since you had said: "${event.quote}")`);
-    else if (event.kind === "closed" && event.outcome === "fixed" && !isSpoken)
+    else if (event.kind === "drawn" && !wasAsked)
+      lines.push(
+        `(Not asked: your assistant drew the answer from "${event.quotes.join('" and "')}")`,
+      );
+    else if (event.kind === "closed" && event.outcome === "fixed" && !isSpoken && !isAssisted)
       lines.push(event.unsettled ? `(${event.text})` : "(You settled it on your worksheet.)");
     else lines.push(...noteLines(event));
   }

@@ -13,6 +13,8 @@ export interface Exchange {
   /** Exactly one of these two is there. */
   readonly probe?: Probe;
   readonly followUp?: SessionEvent & { readonly kind: "follow-up" };
+  /** Whether kata handed it to an assistant, which asks in its own words or not at all. */
+  readonly isAssisted: boolean;
   readonly events: SessionEvent[];
 }
 
@@ -23,7 +25,6 @@ export function exchangesOf({ events }: Pick<Session, "events">): {
 } {
   /** By number, from 1. Undefined for a question that does not count. */
   const numbered: (Exchange | undefined)[] = [undefined];
-  const handedToAssistant = new Set<Exchange>();
   const others: SessionEvent[] = [];
   let current: Exchange | undefined;
   let isAssisted = false;
@@ -35,9 +36,9 @@ export function exchangesOf({ events }: Pick<Session, "events">): {
     if (kind === "twist" || (kind === "section" && !staysOpen)) current = undefined;
     if (kind === "probe" || kind === "follow-up") {
       // Picking a topic has no right answer to compare with.
-      current = kind === "probe" && event.probe.topic === "choice" ? undefined : begin(event);
+      current =
+        kind === "probe" && event.probe.topic === "choice" ? undefined : begin(event, isAssisted);
       numbered.push(current);
-      if (current !== undefined && isAssisted) handedToAssistant.add(current);
       continue;
     }
     const isFiled = kind === "turn" && event.question !== undefined;
@@ -51,7 +52,7 @@ export function exchangesOf({ events }: Pick<Session, "events">): {
   }
   const exchanges = numbered.filter((it) => it !== undefined);
   return {
-    exchanges: exchanges.filter((it) => !handedToAssistant.has(it) || wasAsked(it)),
+    exchanges: exchanges.filter((it) => !it.isAssisted || wasAsked(it)),
     others,
   };
 }
@@ -78,13 +79,24 @@ export function hasAnswer(events: readonly SessionEvent[]): boolean {
   return events.some((it) => isAnswer(it) || (it.kind === "closed" && it.outcome === "skipped"));
 }
 
-function begin(event: SessionEvent & { readonly kind: "probe" | "follow-up" }): Exchange {
+function begin(
+  event: SessionEvent & { readonly kind: "probe" | "follow-up" },
+  isAssisted: boolean,
+): Exchange {
   const { at } = event;
   if (event.kind === "follow-up") {
     const { ask, answer, listenFor } = event;
     const worked = answer ?? `It covers: ${listenFor.join("; ")}.`;
-    return { id: ask, at, ask, worked, followUp: event, events: [] };
+    return { id: ask, at, ask, worked, followUp: event, isAssisted, events: [] };
   }
   const { probe } = event;
-  return { id: probe.key, at, ask: spokenQuestion(probe), worked: probe.worked, probe, events: [] };
+  return {
+    id: probe.key,
+    at,
+    ask: spokenQuestion(probe),
+    worked: probe.worked,
+    probe,
+    isAssisted,
+    events: [],
+  };
 }

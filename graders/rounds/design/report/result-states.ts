@@ -40,7 +40,10 @@ export function resultLook({
   if (state === "never-asked" && flaw !== undefined)
     return { label: "Fails, never asked", tone: "bad" };
   if (wasRaised === true && state !== "on-your-word")
-    return { label: "Fixed after a question", tone: "warn" };
+    return {
+      label: `${state === "first-design" ? "Settled" : "Fixed"} after a question`,
+      tone: "warn",
+    };
   if (basis === "drawn") return { label: "For you to explain", tone: undefined };
   if (basis === "assumed") return { label: "Passed on an assumption", tone: "warn" };
   return RESULT_STATES[state];

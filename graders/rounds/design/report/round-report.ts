@@ -20,9 +20,12 @@ export function roundReport(session: Session, score: RoundScore | undefined): Re
   const { exchanges, others } = exchangesOf(session);
   const discussion = discussionOf(session);
   const twist = session.events.find(({ kind }) => kind === "twist");
-  const notes = others.flatMap((event) =>
-    noteLines(event).map((line) => `${clockText(event.at)} ${line}`),
-  );
+  const notes = others.flatMap((event) => {
+    // Only an assistant's events have the real time, and it need not pass on all of an answer.
+    const isLookedUp = event.kind === "question" && event.epochMs !== undefined;
+    const source = isLookedUp ? "Your assistant looked up: " : "";
+    return noteLines(event).map((line) => `${clockText(event.at)} ${source}${line}`);
+  });
   const parts: ReportPart[] = [
     ...opinionParts(session),
     {
@@ -36,8 +39,8 @@ export function roundReport(session: Session, score: RoundScore | undefined): Re
       ),
     },
     ...(score === undefined ? [] : [...compareDesigns(score), pointsPart(score)]),
-    // A friend keeps the sections on their own page.
-    ...(session.setup.role === "friend" ? [] : [timePart(session)]),
+    // A friend keeps the sections on their own page, and an assistant need not mark them.
+    ...(session.setup.role === "friend" || session.isAssisted ? [] : [timePart(session)]),
     { title: "Deep dive", blocks: deepDiveLines(session) },
     {
       title: "Twist",

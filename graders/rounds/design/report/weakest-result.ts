@@ -23,28 +23,41 @@ export function weakestResult(session: Session, score: RoundScore): WeakestResul
     const askedAt = events.findIndex((it) => it.kind === "probe" && it.probe.topic === "weakest");
     const wasLeft = askedAt !== -1 && events.slice(askedAt).some(({ kind }) => kind === "closed");
     if (!wasLeft) return undefined;
-    return { state: "no-pick", text: "You named no box or step as your weakest." };
+    return { state: "no-pick", text: "No box or step was recorded as your pick of the weakest." };
   }
   const failures = sheetAgenda(system, sheets.first, first)
     .filter(({ isOptional }) => isOptional !== true)
     .flatMap(({ items }) => items.flatMap((it) => (it.kind === "failure" && it.failure) || []))
     .map(failurePlace);
-  // The answer often comes with a repair, which then is part of the first design.
-  const whenAsked = events.flatMap((it) => (it.kind === "probe" && it.probe.failures) || []);
+  const whenAsked = failuresWhenAsked(session);
   const picked = `You picked ${pickText(pick)} as your weakest`;
   const found = [...failures, ...whenAsked].find((failure) => isPicked(failure, pick));
-  if (found !== undefined)
-    return {
-      state: "right",
-      text: `${picked}, and you were right. As first drawn: ${asSentence(found.headline)}`,
-    };
+  if (found !== undefined) {
+    const isAtItsStep = pick.step === undefined && !found.names.includes(pick.box);
+    const verdict = isAtItsStep ? `its step to ${found.box} did fail` : "you were right";
+    const text = `${picked}, and ${verdict}. As first drawn: ${asSentence(found.headline)}`;
+    return { state: "right", text };
+  }
   const [worst] = failures;
-  if (worst === undefined)
-    return { state: "no-failure", text: `${picked}. kata found no failure in your first design.` };
+  if (worst === undefined) {
+    const design = whenAsked.length === 0 ? "" : ", with the details that you gave later";
+    const text = `${picked}. kata found no failure in your first design${design}.`;
+    return { state: "no-failure", text };
+  }
   return {
     state: "missed",
     text: `${picked}, but kata found no failure there. It found this${placeText(worst)}: ${asSentence(worst.headline)}`,
   };
+}
+
+/** The answer often comes with a repair, which then is part of the first design. A correction says that these were misdrawn. */
+function failuresWhenAsked({ events }: Session): readonly FailurePlace[] {
+  let failures: readonly FailurePlace[] = [];
+  for (const event of events) {
+    if (event.kind === "probe") failures = event.probe.failures ?? failures;
+    if (event.kind === "drawn" && event.isCorrection === true) failures = [];
+  }
+  return failures;
 }
 
 function pickText({ box, step }: WeakestPick): string {

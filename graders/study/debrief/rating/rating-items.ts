@@ -1,4 +1,4 @@
-import type { FalseClaim, Level } from "../../../rounds/design/session-event.ts";
+import type { Concern, FalseClaim, Level } from "../../../rounds/design/session-event.ts";
 import { aloud, reading, type Way } from "../choose-practice.ts";
 import type { WorkItem } from "../work-items.ts";
 import type { RatedSkill, Rating } from "./read-rating.ts";
@@ -28,6 +28,19 @@ export function falseClaimItems({ falseClaims }: Rating): WorkItem[] {
       label: "False, in your assistant's opinion",
       title: `You said: “${oneLine(quote)}”`,
       text: `${wasRetracted ? "You took it back. " : ""}Correction: ${oneLine(correction)}`,
+    }));
+}
+
+export function concernItems({ concerns }: Rating, kind: Concern["kind"]): WorkItem[] {
+  const isFlaw = kind === "design flaw";
+  return concerns
+    .filter((it) => it.kind === kind)
+    .map(({ quote, problem }) => ({
+      kind: "concern",
+      tone: isFlaw ? "bad" : "warn",
+      label: `${isFlaw ? "A flaw" : "A weak answer"}, in your assistant's opinion`,
+      title: `You said: “${oneLine(quote)}”`,
+      text: oneLine(problem),
     }));
 }
 

@@ -1,7 +1,7 @@
 import type { System } from "../../../designs/task/system.ts";
 import type { FriendResult } from "../../../rounds/design/friend/friend-result.ts";
 import { assistantOpinion } from "../../../rounds/design/assisted/assistant-opinion.ts";
-import type { FalseClaim, RubricRating } from "../../../rounds/design/session-event.ts";
+import type { Concern, FalseClaim, RubricRating } from "../../../rounds/design/session-event.ts";
 import type { Session } from "../../../rounds/design/session.ts";
 
 export type RatedSkill = System["rubric"][number] & {
@@ -16,18 +16,19 @@ export interface Rating {
   /** The rows of the rubric that have a score. */
   readonly skills: readonly RatedSkill[];
   readonly falseClaims: readonly FalseClaim[];
+  readonly concerns: readonly Concern[];
 }
 
 /** Undefined if nobody has rated the conversation. */
 export function readRating(session: Session, friend?: FriendResult): Rating | undefined {
   if (friend !== undefined) {
     const ratings = friend.ratings.map(({ row, score, note }) => ({ row, score, reason: note }));
-    return { rater: "friend", skills: skillsOf(session, ratings), falseClaims: [] };
+    return { rater: "friend", skills: skillsOf(session, ratings), falseClaims: [], concerns: [] };
   }
   const opinion = assistantOpinion(session);
   if (opinion === undefined) return undefined;
-  const { ratings, falseClaims = [] } = opinion;
-  return { rater: "assistant", skills: skillsOf(session, ratings), falseClaims };
+  const { ratings, falseClaims = [], concerns = [] } = opinion;
+  return { rater: "assistant", skills: skillsOf(session, ratings), falseClaims, concerns };
 }
 
 function skillsOf({ system }: Session, ratings: readonly RubricRating[]): RatedSkill[] {

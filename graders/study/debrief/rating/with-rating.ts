@@ -8,9 +8,11 @@ import type { Debrief } from "../debrief.ts";
 import { REACHED_LEVELS, type ReachedLevel } from "../drawing-level.ts";
 import type { WorkItem } from "../work-items.ts";
 import { conversationLevel } from "./conversation-level.ts";
-import { falseClaimItems, oneLine, skillItems } from "./rating-items.ts";
+import { concernItems, falseClaimItems, oneLine, skillItems } from "./rating-items.ts";
 import { type Rating, readRating } from "./read-rating.ts";
 
+const MISSED_FLAW =
+  "Your assistant sees a flaw that kata's tests did not find, and that costs no points.";
 const RULE = "Your level is the lower of the two.";
 
 /**
@@ -28,6 +30,8 @@ export function withRating(debrief: Debrief, session: Session, friend?: FriendRe
   // A passing first design meets the rule of every level, which alone is no evidence of a higher one.
   const highestShown = REACHED_LEVELS.findLast((it) => it === level || it === setup.level);
   const skills = skillItems(rating, setup.level, system.slug);
+  const flaws = concernItems(rating, "design flaw");
+  const missed = flaws.length === 0 ? "" : ` ${MISSED_FLAW}`;
   const opinion = {
     title: `Your ${rater}'s opinion`,
     text: friend ? ratingSummary(system.rubric, friend) : tallyOf(rating, setup.level),
@@ -46,11 +50,18 @@ export function withRating(debrief: Debrief, session: Session, friend?: FriendRe
     reasons: [
       ...(drawing.reason === undefined
         ? []
-        : [reasonText("drawing", lowerOf(drawing.level, highestShown), drawing.reason)]),
+        : [reasonText("drawing", lowerOf(drawing.level, highestShown), drawing.reason + missed)]),
       reasonText("conversation", conversation.level, conversation.reason) +
         (level === undefined ? "" : ` ${RULE}`),
     ],
-    workOn: [...falseClaimItems(rating), ...debrief.workOn, ...skills, ...adviceItems(friend)],
+    workOn: [
+      ...falseClaimItems(rating),
+      ...flaws,
+      ...debrief.workOn,
+      ...concernItems(rating, "weak answer"),
+      ...skills,
+      ...adviceItems(friend),
+    ],
     opinions: [opinion],
     practice: [...skills.flatMap(asPractice), ...debrief.practice],
     details: [...(friend ? [friendPart(system.rubric, friend)] : []), ...debrief.details],
