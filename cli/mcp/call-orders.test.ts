@@ -23,7 +23,7 @@ const CHANGES = [
 const CARRIERS = [
   ["look_up", { questions: ["Do links expire?"] }],
   ["finish_round", {}],
-  ["draw", { revision: "r0", undo: true, decisions: [quote] }],
+  ["draw", { decisions: ["words that nobody has said"] }],
 ] as const;
 
 const Exchange = fc.record({
@@ -101,7 +101,7 @@ class Interview {
     const { session } = this;
     const { agenda } = ownDesign(session, { text: this.sheet })!;
     const fixed = agenda.filter(({ id, state }) => failing.has(id) && state === "passed");
-    const results = reply.match(/Tell the candidate: .*Your drawing passes/g) ?? [];
+    const results = reply.match(/(?:Tell the candidate|Result): .*Your drawing passes/g) ?? [];
     expect(results.length, reply).toBeGreaterThanOrEqual(fixed.length);
     for (const { id } of fixed) this.#toldToPass.set(id, session.events.length);
     expect(reply).not.toMatch(/cannot test that yet|^Tell the candidate: Thank you/m);

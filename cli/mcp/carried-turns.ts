@@ -67,7 +67,7 @@ async function record(
   const said = sent.filter(({ text }) => text !== "");
   const isRepeatedCall =
     following !== undefined && unrecorded(session, [...said, following]).length === 0;
-  const turns = isRepeatedCall ? [] : unrecorded(session, said);
+  const turns = isRepeatedCall ? [] : unrecorded(session, said, carried.question);
   const own = turns.filter(({ speaker }) => speaker === "interviewer");
   const figures = own.flatMap(({ text }) => unsourcedFigures(session, sheet.text, text));
   await round.log(eventsOf(session, turns, carried));
@@ -90,12 +90,17 @@ function* eventsOf(
 }
 
 /** Leaves out the turns that the log already ends with: an assistant repeats them after a refusal. */
-function unrecorded({ events }: Session, sent: readonly Turn[]): readonly Turn[] {
+function unrecorded(
+  { events }: Session,
+  sent: readonly Turn[],
+  question?: number,
+): readonly Turn[] {
   const recorded = events.filter((event) => event.kind === "turn");
   for (let count = sent.length; count > 0; count -= 1) {
     const isKnown = sent.slice(0, count).every(({ speaker, text }, at) => {
       const turn = recorded.at(at - count);
-      return turn?.speaker === speaker && turn.text === text;
+      const isSameQuestion = question === undefined || turn?.question === question;
+      return turn?.speaker === speaker && turn.text === text && isSameQuestion;
     });
     if (isKnown) return sent.slice(count);
   }

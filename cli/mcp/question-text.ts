@@ -40,7 +40,8 @@ function probeText(round: Round, open: OpenProbe): string {
   if (isPredicting && probe.choices !== undefined)
     return `Ask for a prediction: ${probe.ask}\nRecord their answer, and call next_question with predictedBox. Draw any fix only after that.`;
   const asked = openEntry(session, sheet);
-  const diagram = asked && stepInQuestion(asked).diagram;
+  const isAboutSteps = !["size", "partitionKey", "write"].includes(asked?.item?.kind ?? "");
+  const diagram = asked && isAboutSteps && stepInQuestion(asked).diagram;
   const since = session.events.slice(session.events.findLastIndex(({ kind }) => kind === "probe"));
   const latest = since.findLast((event) => event.kind === "figure" || event.kind === "remark");
   return paragraphs(
@@ -69,7 +70,7 @@ function weakestText({ session, sheet }: Round, { probe, answers }: OpenProbe): 
   return paragraphs(
     answers === 0 ? `Ask, and suggest nothing: ${probe.ask}` : "Their pick is still missing.",
     bulletList(
-      "Call next_question with the box that they name as `predictedBox`, or the step's request and number as `predictedStep`. If they name neither, send leaveOpen. The steps:",
+      "Go deeper into their answer with one question of your own. Then call next_question with the box that they name as `predictedBox`, or the step's request and number as `predictedStep`. If they name neither, send leaveOpen. The steps:",
       steps,
     ),
   );
@@ -79,7 +80,10 @@ function directions({ session, sheet }: Round, open: OpenProbe, ask: string): st
   const { probe, isPredicting, answers } = open;
   if (isPredicting)
     return `Ask, and name no failure: ${ask}\nDraw what they add or change, then call next_question.`;
-  switch (probe.topic) {
+  // One challenge can go from a failure to a detail, and back.
+  const item = openEntry(session, sheet)?.item;
+  const ofItem = item?.kind === "failure" ? "weakness" : "silence";
+  switch (item === undefined ? probe.topic : ofItem) {
     case "estimate":
       return `Missing, or far off by the current requirements. ${ask}\nDraw their number. ${GIVING_UP}`;
     case "silence":

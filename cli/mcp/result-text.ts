@@ -20,6 +20,8 @@ export function resultText(
   if (asked.topic === "talk") return NOT_JUDGED;
   if (event.outcome === "left")
     return "The last question stays unsolved. Say so, without giving its answer.";
+  if (asked.entry !== undefined && asked.finding === undefined)
+    return `Result: ${event.text} If they have repaired a failure, tell them that it is fixed. Otherwise go on without a comment.`;
   if (asked.entry !== undefined) return `Tell the candidate: ${event.text}`;
   return asked.topic === "weakness"
     ? "The change fixes the last weak point. You may ask what it costs."

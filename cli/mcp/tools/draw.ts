@@ -19,6 +19,7 @@ import {
   unquotedSentences,
   type UntimedEvent,
   wasSaidEarly,
+  withheldInputs,
 } from "../../../graders/rounds/index.ts";
 import { designText } from "../../workspace/designs/design-text.ts";
 import { respell } from "../respell.ts";
@@ -56,8 +57,10 @@ export const DRAW = defineTool({
     }
     if (isAllLeftOut) throw refusalOf(drawn);
     const earlier = [...session.events];
+    // A candidate who takes something back and says something new has changed their mind.
+    const wasMisdrawn = isEmpty || correction || wasSaidEarly(session, drawn.drawing.quotes);
     const outcomes = [
-      undo && (await takeBack(round, start)),
+      undo && (await takeBack(round, start, wasMisdrawn)),
       !isEmpty && (await save(round, drawn, correction || isReplacingMistake(session))),
     ];
     const { text } = round.sheet;
@@ -179,11 +182,12 @@ function withoutLastDrawing({ session, sheet }: Round): string {
   );
 }
 
-async function takeBack(round: Round, sheet: string): Promise<string> {
+async function takeBack(round: Round, sheet: string, wasMisdrawn: boolean): Promise<string> {
   const { summary } = round.session.drawings.at(-1) ?? {};
   await round.saveSheet(sheet);
   const revision = designRevisionOf(round.sheet.text);
-  await round.log([...undoInFirstDesign(round.session), { kind: "undone", revision }]);
+  const inFirstDesign = wasMisdrawn ? undoInFirstDesign(round.session) : [];
+  await round.log([...inFirstDesign, { kind: "undone", revision }]);
   return `Taken back: ${summary}.`;
 }
 
@@ -194,7 +198,12 @@ function estimateVerdicts({ session, sheet }: Round, { estimates = [] }: Dictati
     .filter((row) => estimates.some(({ id }) => id === row.id))
     .map(({ id, value = 0, expected, credit }) => {
       const side = value > expected ? "high" : "low";
+      const unknown = withheldInputs(session, id).map(
+        (it) => session.system.assumptions[it]?.label,
+      );
+      if (!isAboutRight(report, id) && unknown.length > 0)
+        return `${id} is too ${side}\n  First give them the figures that they lacked, from look_up: ${unknown.join(" | ")}`;
       if (!isAboutRight(report, id)) return `${id} is too ${side}`;
-      return `${id} is ${credit < 1 ? `${side}, but close enough to go on` : "about right"}`;
+      return `${id} is ${credit < 1 ? `about right, on the ${side} side` : "about right"}`;
     });
 }

@@ -33,8 +33,14 @@ export const NEXT_QUESTION = defineTool({
       leaveOpen: input.leaveOpen,
     };
     const events = await round.log(advance(session, sheet, hearing));
+    const number = session.questionNumber;
+    const isUnheard =
+      events.length === 0 &&
+      (session.open?.answers === 0 || session.followUp?.isAnswered === false);
     return paragraphs(
       ...events.map((event) => resultText(event, asked, session)),
+      isUnheard &&
+        `No answer to question ${number} is recorded, so it is still open. If they have answered, send that as \`candidateSaid\`, with \`question\` set to ${number}.`,
       questionText(round),
       round.sheet.text !== sheet.text &&
         `kata has updated the estimates. Revision: ${revisionOf(round.sheet.text)}`,
