@@ -17,7 +17,7 @@ export function resultText(
     return "Only the report says whether their pick was right, so give no sign of it.";
   if ((asked.key === "twist" && hasNewNumbers) || event.unsettled === "blocked")
     return `Tell the candidate: ${event.text}`;
-  if (asked.topic === "talk") return NOT_JUDGED;
+  if (asked.topic === "talk" || event.outcome === "answered") return NOT_JUDGED;
   if (event.outcome === "left")
     return "The last question stays unsolved. Say so, without giving its answer.";
   if (asked.entry !== undefined && asked.finding === undefined)

@@ -122,3 +122,23 @@ test("a failure that came from the assistant's omission is not held against the 
   await assistant.call("next_question");
   expect(await firstScreen(assistant)).not.toContain("Two rows");
 });
+
+test("a new job does not take the place of a named job that has lost its steps", async () => {
+  const assistant = await presented();
+  const job = (request: string, step: string) => ({ request, steps: [step], quote });
+  await assistant.draw({
+    boxes: [{ name: "Cron", kind: "worker", quote }],
+    paths: [job("cleanup", "Cron->>MySQL: delete links")],
+  });
+  await assistant.draw({
+    boxes: [{ name: "Cron", remove: true, quote }],
+    paths: [
+      job("rollup", "Counter->>MySQL: read clicks"),
+      job("cleanup", "Counter->>MySQL: delete links"),
+    ],
+  });
+  const board = await assistant.call("read_design");
+  expect(board).toMatch(
+    /^cleanup \(job 1\):[^]*delete links[^]*^rollup \(job 2\):[^]*read clicks/m,
+  );
+});

@@ -37,7 +37,7 @@ const DEBRIEF =
 const ASK_FOR_RUBRIC =
   "Now call finish_round with `rubric`, before any debrief. For each row that came up, give the `score` that fits most of the conversation, a `quote` of at least four recorded words of the candidate, and one sentence each, addressed to them, as `reason` and `nextStep`. Rate what they reached unaided. Confidence, fluency and jargon do not count.";
 const ASK_FOR_CLAIMS =
-  "Send `falseClaims`: each false technical statement of the candidate, with its `quote`, a one-sentence `correction`, and `wasRetracted` if they took it back. Send [] if there was none. As `concerns`, send at most three others, each with its `quote` and the `problem` in one sentence: a `design flaw` that you are sure of and that kata has not named, or a `weak answer`, such as a trade-off without its cost.";
+  "Send `falseClaims`: each false statement of the candidate about a technology, with its `quote`, a one-sentence `correction`, and `wasRetracted` if they took it back. Send [] if there was none. As `concerns`, send at most three others, each with its `quote` and the `problem` in one sentence: a `design flaw` in their own design that you are sure of and that kata has not named, or a `weak answer`, such as a trade-off without its cost.";
 
 /* The result that asks for these explains them, since a schema is sent before the first question. */
 const Text = z.string().trim().max(2000);

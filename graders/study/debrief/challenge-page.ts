@@ -68,6 +68,10 @@ export function challengePage(
       ({ title, flaw }) =>
         `A change of your own fixed “${title}” before kata named the flaw. ${flaw}`,
     );
+  // A first design can also miss its pass without a flaw.
+  for (const { title, state, flaw } of all)
+    if (state === "fixed" && flaw === undefined)
+      ownFixes.push(`Your first design had left a question open in “${title}”.`);
   const weakest = weakestResult(review.session, score);
   return {
     headline: `${drawing.headline} ${judgeOfTalk(review)}`,

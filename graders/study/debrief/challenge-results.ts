@@ -67,6 +67,9 @@ export function resultsOf(
   const corrected = exchanges
     .filter(({ events }) => events.some((it) => it.kind === "drawn" && it.isCorrection === true))
     .map(({ probe }) => probe);
+  const explained = exchanges
+    .filter(({ events }) => events.some((it) => it.kind === "closed" && it.outcome === "answered"))
+    .map(({ probe }) => probe?.entry);
   const hinted = posedChallenges(session).flatMap(({ id, wasHelped }) => (wasHelped ? id : []));
 
   const stateOf = (now: ChallengeVerdict, before?: ChallengeVerdict): ChallengeResult["state"] => {
@@ -80,7 +83,8 @@ export function resultsOf(
     // kata does not hear what a person asks, or what the candidate answers.
     if (!isReactive) return now.state === "failed" ? "failed" : "not-checked";
     if (!asked.has(now.id)) return "never-asked";
-    const isOnlySaid = now.state === "not-checked" && now.explanation !== undefined;
+    const wasExplained = now.explanation !== undefined || explained.includes(now.id);
+    const isOnlySaid = now.state === "not-checked" && wasExplained;
     return isBlocked(now) || isOnlySaid ? "not-checked" : "failed";
   };
 

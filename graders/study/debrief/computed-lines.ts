@@ -49,7 +49,8 @@ export function computedLines(review: Review, room: number): ComputedLine[] {
 /** What the list of challenges does not say. */
 export function linesBesideChallenges(review: Review): ComputedLine[] {
   const items = [...new Set(review.openAfterTwist.map(labelOf))];
-  const twist = { tone: "warn", title: "Fails only with the twist's numbers", items } as const;
+  const title = `${review.score?.final.reached === true ? "Loses points" : "Fails"} only with the twist's numbers`;
+  const twist = { tone: "warn", title, items } as const;
   return [...(items.length === 0 ? [] : [twist]), ...tallies(review)];
 }
 

@@ -5,7 +5,7 @@ const quoted = (titles: readonly string[]): string => listText(titles.map((it) =
 
 export const CHALLENGES = {
   "challenge-left-out": (p: { labels: readonly string[] }): Message => ({
-    what: `Your design leaves out ${quoted(p.labels)}.`,
+    what: `kata found no complete drawing of ${quoted(p.labels)}.`,
   }),
   "challenge-waits-for-requests": (): Message => ({
     what: "kata runs this once your requests work.",

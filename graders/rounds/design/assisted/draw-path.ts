@@ -67,7 +67,10 @@ function diagramIdFor(sheet: string, request: string): string {
   const named =
     diagrams.find(({ id }) => id === request) ?? diagrams.find(({ name }) => name === request);
   const jobs = diagrams.filter(({ isJob }) => isJob);
-  return (named ?? jobs.find(({ steps }) => steps.length === 0))?.id ?? `job ${jobs.length + 1}`;
+  const free = jobs.find(
+    ({ steps, headingLine }) => steps.length === 0 && headingLine === undefined,
+  );
+  return (named ?? free)?.id ?? `job ${jobs.length + 1}`;
 }
 
 function unknownRequest(sheet: string, request: string): Error {

@@ -2,6 +2,7 @@ import type { AgendaEntry } from "../../../designs/review/agenda/agenda.ts";
 import { itemSpeech, outcomeSpeech, twistSpeech } from "../challenges/entry-speech.ts";
 import { isWaiting, openEntry, takesExplanation } from "../challenges/open-entry.ts";
 import { unposedEntries } from "../challenges/pose-entry.ts";
+import { unfinishedSpeech } from "../challenges/unfinished-speech.ts";
 import { gradeNow } from "../grade-round.ts";
 import { ownDesign } from "../own-design.ts";
 import { sentences } from "../probes/spoken-words.ts";
@@ -45,7 +46,9 @@ export function moveOn(session: Session, open: OpenProbe, sheet: SheetView): Unt
   if (settled !== undefined) return settled;
   if (isPredicting) return { kind: "figure", text: `Let me show you. ${probe.figure}` };
   const isTalk = probe.topic === "talk" || probe.topic === "choice";
-  const outcome = isTalk && isAnswered ? "answered" : "left";
+  const asked = openEntry(session, sheet)?.entry;
+  const takesWords = isTalk || (asked?.items.length === 0 && takesExplanation(asked));
+  const outcome = takesWords && isAnswered ? "answered" : "left";
   const design = isTalk ? ownDesign(session, sheet) : undefined;
   if (design && probe.key === "twist" && Object.keys(session.change?.set ?? {}).length > 0)
     return { kind: "closed", outcome, text: twistSpeech(design) };
@@ -68,7 +71,11 @@ function ifBlocked(entry: AgendaEntry | undefined): { unsettled?: "blocked" } {
 
 /** The candidate says that the worksheet is ready for another look. */
 export function lookAgain(session: Session, open: OpenProbe, sheet: SheetView): UntimedEvent {
-  const { design, item } = openEntry(session, sheet) ?? {};
+  const asked = openEntry(session, sheet);
+  const { design, item } = asked ?? {};
+  const unfinished = asked && item === undefined ? unfinishedSpeech(asked) : "";
+  const isTold = session.events.some((it) => it.kind === "remark" && it.text === unfinished);
+  if (unfinished !== "" && !isTold) return { kind: "remark", text: unfinished };
   if (open.isPredicting || design === undefined || item === undefined)
     return moveOn(session, open, sheet);
   return { kind: "remark", text: `Not settled yet. ${itemSpeech(design, item)}` };

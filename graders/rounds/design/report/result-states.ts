@@ -44,6 +44,8 @@ export function resultLook({
       label: `${state === "first-design" ? "Settled" : "Fixed"} after a question`,
       tone: "warn",
     };
+  if (state === "fixed" && flaw === undefined)
+    return { label: "Completed in the interview", tone: "good" };
   if (basis === "drawn") return { label: "For you to explain", tone: undefined };
   if (basis === "assumed") return { label: "Passed on an assumption", tone: "warn" };
   return RESULT_STATES[state];

@@ -41,7 +41,7 @@ export function weakestResult(session: Session, score: RoundScore): WeakestResul
   const [worst] = failures;
   if (worst === undefined) {
     const design = whenAsked.length === 0 ? "" : ", with the details that you gave later";
-    const text = `${picked}. kata found no failure in your first design${design}.`;
+    const text = `${picked}. kata found no failure in what it can test of your first design${design}.`;
     return { state: "no-failure", text };
   }
   return {
