@@ -13,15 +13,19 @@ export function assumePartitionKeys(sheet: Worksheet, assume: Assume): AssumedDe
   const assumed = assumeOnlyKeys(sheet, assume);
   const question = keyQuestionIn(assumed);
   const { blueprint } = assumed.run.calculation;
-  if (question === undefined || !isInForce({ sinceEdition: 5 }, blueprint.edition)) return assumed;
+  if (question === undefined) return assumed;
   const asked = blueprint.design.boxes.filter(({ line }) =>
     question.choices?.[0]?.edits.some((it) => it.line === line),
   );
   const keys = asked.flatMap((box) => declaredKeys(blueprint, box));
   if (keys.length === 0) return assumed;
-  // The author chose these keys, so they are judged even if they break something.
   const declared = choiceOf(keys);
-  return { ...assumeOnlyKeys(withKeys(sheet, declared), assume), declaredKeys: declared };
+  const keyed = assumeOnlyKeys(withKeys(sheet, declared), assume);
+  // The author chose these keys, so they are judged. In a released edition, they must not lower a grade.
+  const mayBreak = isInForce({ sinceEdition: 5 }, blueprint.edition);
+  return mayBreak || !hasNewFailure(assumed, keyed)
+    ? { ...keyed, declaredKeys: declared }
+    : assumed;
 }
 
 /** Takes the only answer, if it breaks nothing. */
@@ -30,9 +34,14 @@ function assumeOnlyKeys(sheet: Worksheet, assume: Assume): AssumedDesign {
   const [only, other] = keyQuestionIn(asWritten)?.choices ?? [];
   if (only === undefined || other !== undefined) return asWritten;
   const keyed = assume(withKeys(sheet, only));
-  const isNewFailure = ({ isQuestion, rule, line }: Finding): boolean =>
-    isQuestion !== true && !asWritten.findings.some((it) => it.rule === rule && it.line === line);
-  return keyed.findings.some(isNewFailure) ? asWritten : { ...keyed, partitionKeys: only };
+  return hasNewFailure(asWritten, keyed) ? asWritten : { ...keyed, partitionKeys: only };
+}
+
+function hasNewFailure(before: AssumedDesign, after: AssumedDesign): boolean {
+  return after.findings.some(
+    ({ isQuestion, rule, line }) =>
+      isQuestion !== true && !before.findings.some((it) => it.rule === rule && it.line === line),
+  );
 }
 
 function keyQuestionIn({ findings }: AssumedDesign): Finding | undefined {
