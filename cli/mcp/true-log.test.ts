@@ -71,7 +71,10 @@ test("a false claim is shown as the whole sentence that was said", async () => {
     (words) => ({ quote: words, correction: "It keeps none." }),
   );
   const result = await assistant.call("finish_round", { falseClaims });
-  expect(result.match(/You said: .*?”/g)).toEqual([`You said: “${said}”`]);
+  expect(result.match(/You said: .*?”/g)).toEqual([
+    `You said: “${said}”`,
+    `You said: “Web servers, Redis in front of one MySQL, and clicks go through Kafka. … ${said}”`,
+  ]);
 });
 
 test("the same words can answer two questions, and kata says when it has no answer", async () => {

@@ -62,6 +62,10 @@ export const DRAW = defineTool({
     const outcomes = [
       undo && (await takeBack(round, start, wasMisdrawn)),
       !isEmpty && (await save(round, drawn, correction || isReplacingMistake(session))),
+      undo &&
+        !wasMisdrawn &&
+        session.snapshots.size > 0 &&
+        "This counts as the candidate's change. If you had misdrawn it, send the new drawing again with `correction`.",
     ];
     const { text } = round.sheet;
     const unstated = stepQuestions(session, text).filter((it) => it.isAboutReading !== true).length;

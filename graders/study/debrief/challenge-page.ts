@@ -59,15 +59,14 @@ export function challengePage(
     workOn.push(challengeItem(gap, exercise));
   }
   const forAnswer = choosePractice(answerGaps(review).slice(0, 1), system.slug, resources);
+  // A computed load may have shown the failure before any question did.
+  const unaided = review.session.snapshots.has("first") ? "" : " before kata named the flaw";
   // A flaw that the candidate fixed by themselves explains the first design's points, but needs no practice.
   const ownFixes = all
     .filter(
       ({ flaw, wasRaised }) => wasRaised === false && workOn.every(({ text }) => text !== flaw),
     )
-    .map(
-      ({ title, flaw }) =>
-        `A change of your own fixed “${title}” before kata named the flaw. ${flaw}`,
-    );
+    .map(({ title, flaw }) => `A change of your own fixed “${title}”${unaided}. ${flaw}`);
   // A first design can also miss its pass without a flaw.
   for (const { title, state, flaw } of all)
     if (state === "fixed" && flaw === undefined)

@@ -44,14 +44,15 @@ export function checkOpinion(session: Session, sent: AssistantOpinion): CheckedO
     items: readonly Item[] = [],
     recorded: readonly Item[] = [],
   ): Item[] => {
-    const kept = new Map<string, Item>();
+    const keyOf = (it: FalseClaim | Concern): string =>
+      `${it.quote}\n${"problem" in it ? it.problem : it.correction}`;
+    const kept: Item[] = [];
     for (const item of items) {
-      const quote = isEvidence(session, item.quote) && quotedSentences(session, item.quote);
-      if (!quote) problems.push(`"${item.quote}": ${noQuote}`);
-      else if (recorded.every((it) => it.quote !== quote))
-        kept.set(JSON.stringify({ ...item, quote }), { ...item, quote });
+      const whole = { ...item, quote: quotedSentences(session, item.quote) };
+      if (!isEvidence(session, item.quote)) problems.push(`"${item.quote}": ${noQuote}`);
+      else if ([...recorded, ...kept].every((it) => keyOf(it) !== keyOf(whole))) kept.push(whole);
     }
-    return [...kept.values()];
+    return kept;
   };
   const falseClaims = quoted(sent.falseClaims, known?.falseClaims);
   const concerns = quoted(sent.concerns, known?.concerns);

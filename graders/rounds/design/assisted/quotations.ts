@@ -69,9 +69,16 @@ export function isEvidence(session: Session, quote: string): boolean {
   );
 }
 
-/** The whole sentences of one turn that a quote is from, so that nothing that it leaves out can change their meaning. */
-export function quotedSentences({ events }: Session, quote: string): string | undefined {
+/** The whole sentences that a quote is from, so that nothing that it leaves out can change their meaning. */
+export function quotedSentences(session: Session, quote: string): string {
   const passages = quote.split(ELLIPSIS).filter((it) => wordsOf(it).length > 0);
+  const together = shortestSpan(session, passages);
+  if (together !== undefined) return together;
+  return [...new Set(passages.map((it) => shortestSpan(session, [it]) ?? it.trim()))].join(" … ");
+}
+
+/** The fewest sentences in a row, in one turn, that have all of these passages. */
+function shortestSpan({ events }: Session, passages: readonly string[]): string | undefined {
   for (let length = 1; length <= MAX_SPAN; length++)
     for (const sentences of events.map((event) => sentencesOf(candidateText(event))))
       for (const start of sentences.keys()) {

@@ -99,7 +99,9 @@ export function settle(
   if (entry?.state === "not-checked" && takesExplanation(entry)) return undefined;
   const earlier = session.snapshots.get("twist") ?? session.snapshots.get("own");
   const broken =
-    probe.topic === "weakness" && earlier ? ownDesign(session, { text: earlier }) : undefined;
+    (probe.topic === "weakness" || probe.finding !== undefined) && earlier
+      ? ownDesign(session, { text: earlier })
+      : undefined;
   const text =
     probe.entry === undefined
       ? "Let me look at your worksheet again."

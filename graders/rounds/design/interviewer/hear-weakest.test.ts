@@ -45,6 +45,8 @@ test.each<[readonly (string | Line)[]]>([
   [["Redis", "1", "MySQL", "ready"]],
   [["3 because it has one copy"]],
   [["MySQL, because it has one copy"]],
+  [["MySQL, it has one copy"]],
+  [["Web, Redis and Kafka are fine, so it is MySQL", "3", "ready"]],
   [["2 copies would be safer", "3", "ready"]],
   [["3", "/done"]],
   [["3", "twist"]],

@@ -30,7 +30,11 @@ function readBox(text: string, session: Session): Command | undefined {
   const named = boxes.find((it) => withoutMarks(it) === withoutMarks(head));
   // Once a box is picked, the numbers on offer are those of its steps.
   const box = named ?? (weakestBox(session) === undefined ? boxes[Number(head) - 1] : undefined);
-  return box === undefined ? undefined : { kind: "box", text: box, reason };
+  // "Web, Redis and Kafka are fine" picks none of them.
+  const isList =
+    reason?.startsWith("because") === false &&
+    boxes.some((it) => it !== box && reason.toLowerCase().includes(it.toLowerCase()));
+  return box === undefined || isList ? undefined : { kind: "box", text: box, reason };
 }
 
 /** By its number, by its letter on the sheet, or by its whole text. A number may be out of range. */

@@ -46,6 +46,7 @@ function answerLines(events: readonly SessionEvent[], isAssisted: boolean): stri
   const lines: string[] = [];
   const isSpoken = events.some(({ kind }) => kind === "spoken");
   const wasAsked = events.some((it) => candidateText(it) !== "");
+  const isSettled = events.some((it) => it.kind === "closed" && it.outcome === "fixed");
   let asked: string | undefined;
   for (const event of events) {
     const said = candidateText(event);
@@ -59,7 +60,7 @@ function answerLines(events: readonly SessionEvent[], isAssisted: boolean): stri
     else if (event.kind === "figure" && !isAssisted) lines.push(`(${event.text})`);
     else if (event.kind === "closed" && event.quote !== undefined)
       lines.push(`(Not asked, since you had said: "${event.quote}")`);
-    else if (event.kind === "drawn" && !wasAsked)
+    else if (event.kind === "drawn" && !wasAsked && isSettled)
       lines.push(
         `(Not asked: your assistant drew the answer from "${event.quotes.join('" and "')}")`,
       );

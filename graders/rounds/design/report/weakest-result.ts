@@ -50,14 +50,13 @@ export function weakestResult(session: Session, score: RoundScore): WeakestResul
   };
 }
 
-/** The answer often comes with a repair, which then is part of the first design. A correction says that these were misdrawn. */
+/** The answer often comes with a repair, which then is part of the first design. A correction in its place says that these were misdrawn. */
 function failuresWhenAsked({ events }: Session): readonly FailurePlace[] {
-  let failures: readonly FailurePlace[] = [];
-  for (const event of events) {
-    if (event.kind === "probe") failures = event.probe.failures ?? failures;
-    if (event.kind === "drawn" && event.isCorrection === true) failures = [];
-  }
-  return failures;
+  const askedAt = events.findIndex((it) => it.kind === "probe" && it.probe.topic === "weakest");
+  const asked = events[askedAt];
+  const nextDrawing = events.slice(askedAt).find((it) => it.kind === "drawn");
+  if (asked?.kind !== "probe" || nextDrawing?.isCorrection === true) return [];
+  return asked.probe.failures ?? [];
 }
 
 function pickText({ box, step }: WeakestPick): string {
