@@ -21,11 +21,10 @@ export function assumePartitionKeys(sheet: Worksheet, assume: Assume): AssumedDe
   if (keys.length === 0) return assumed;
   const declared = choiceOf(keys);
   const keyed = assumeOnlyKeys(withKeys(sheet, declared), assume);
-  // The author chose these keys, so they are judged. In a released edition, they must not lower a grade.
-  const mayBreak = isInForce({ sinceEdition: 5 }, blueprint.edition);
-  return mayBreak || !hasNewFailure(assumed, keyed)
-    ? { ...keyed, declaredKeys: declared }
-    : assumed;
+  // The author chose these keys, so they are judged. A released edition takes them only if that settles all, and breaks nothing.
+  const isHarmless = keyQuestionIn(keyed) === undefined && !hasNewFailure(assumed, keyed);
+  const isTaken = isHarmless || isInForce({ sinceEdition: 5 }, blueprint.edition);
+  return isTaken ? { ...keyed, declaredKeys: declared } : assumed;
 }
 
 /** Takes the only answer, if it breaks nothing. */
