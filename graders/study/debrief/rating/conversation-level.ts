@@ -27,7 +27,9 @@ export function conversationLevel(
       reason: `Your ${rater} rated ${skills.length} of ${rowCount} skills, and a level needs more than half.`,
     };
   const total = sum(skills.map(({ score }) => score));
-  const standing = falseClaims.filter(({ wasRetracted }) => wasRetracted !== true).length;
+  // An assistant may send one statement twice, with its correction in other words.
+  const unretracted = falseClaims.filter(({ wasRetracted }) => wasRetracted !== true);
+  const standing = new Set(unretracted.map(({ quote }) => quote)).size;
   const expected = (level: Level): number => sum(skills.map(({ expect }) => expect[level]));
   const farShort = (level: Level): RatedSkill | undefined =>
     skills.find(({ score, expect }) => score < expect[level] - 1);

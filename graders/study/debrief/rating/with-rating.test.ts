@@ -25,6 +25,9 @@ test.each([
   ["staff", "444444", [CLAIM], "senior"],
   ["staff", "444444", [{ ...CLAIM, wasRetracted: true }], "staff"],
   ["staff", "323233", [CLAIM, CLAIM], "mid"],
+  // 19 less one point is the 18 that senior needs.
+  ["senior", "333334", [CLAIM, { ...CLAIM, correction: "They are lost." }], "senior"],
+  ["senior", "333334", [CLAIM, { ...CLAIM, quote: "Kafka orders a whole topic" }], "mid"],
   ["senior", "414444", [], "mid"],
   ["mid", "222232", [CLAIM], "below mid"],
   ["mid", "444444", [], "senior"],
