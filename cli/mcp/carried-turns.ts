@@ -13,7 +13,7 @@ import { Round } from "./round.ts";
 import { paragraphs, type Tool } from "./tool.ts";
 
 const Message = z.string().trim().max(10_000).optional();
-/** The interviewer's rules explain these once, since six tools list them. */
+/** The interviewer's rules explain these once, since every tool of an interview lists them. */
 const Carried = z.object({
   youSaid: Message,
   candidateSaid: Message,

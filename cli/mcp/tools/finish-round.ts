@@ -151,7 +151,7 @@ async function resultText(
   const debrief = withRating(debriefOf(session, handedIn, resources), session);
   const report = `The report, with worked answers: ${posix.dirname(stored.sheetPath)}/report.md`;
   const leftOut = bulletList(
-    "Not recorded. Before the debrief, send again what you can mend:",
+    "Not recorded. Before the debrief, correct these and send them again:",
     problems,
   );
   const opinion = assistantOpinion(session);

@@ -17,17 +17,24 @@ interface Operation {
   readonly pairs: Pairs;
 }
 
+interface RedrawnPath {
+  readonly sheet: string;
+  /** The attributes that were carried over, each with its step. */
+  readonly kept: string[];
+  /** The attributes that no step has any more. */
+  readonly lost: string[];
+}
+
 /**
  * Gives a redrawn step the attributes that it had, if it is unmistakably the same step.
  * @param dropped the names of the attributes that the candidate has taken back
- * @returns the sheet, the attributes that were kept with their steps, and those that no step has any more
  */
 export function keepAttributes(
   before: string,
   drawn: string,
   request: string,
   dropped: readonly string[],
-): { readonly sheet: string; readonly kept: string[]; readonly lost: string[] } {
+): RedrawnPath {
   const diagram = diagramOf(drawn, request);
   const [old, now] = [operationsOf(diagramOf(before, request)), operationsOf(diagram)];
   const sources = earlierSelves(old, now);
