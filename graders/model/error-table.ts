@@ -1,5 +1,6 @@
 import { CLASS_ERRORS } from "./class-errors.ts";
 import { FILE_ERRORS } from "./file-errors.ts";
+import { LLM_ERRORS } from "./llm-errors.ts";
 import { PACK_ERRORS } from "./pack-errors.ts";
 import { ROUND_ERRORS } from "./round-errors.ts";
 import { SERVE_ERRORS } from "./serve-errors.ts";
@@ -275,6 +276,7 @@ export const ERRORS = {
   ...SERVE_ERRORS,
   ...PACK_ERRORS,
   ...CLASS_ERRORS,
+  ...LLM_ERRORS,
 } as const satisfies Record<string, ErrorEntry>;
 
 export type ErrorCode = keyof typeof ERRORS;

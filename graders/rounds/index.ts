@@ -185,3 +185,12 @@ export {
 export { scalingStatement, scalingTask, SHARED_RULES_FILE } from "./system/scaling-statement.ts";
 export { scoreScaling } from "./system/score-scaling.ts";
 export { sharedRulesPage } from "./system/shared-rules-page.ts";
+export { proposalOf, type Translated } from "./design/proposal/proposal-of.ts";
+export type {
+  Proposal,
+  ProposedChange,
+  ProposedFlow,
+  ProposedStep,
+  UnusedWords,
+} from "./design/proposal/proposal.ts";
+export type { Translation } from "./design/proposal/translation.ts";

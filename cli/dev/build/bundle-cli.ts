@@ -15,9 +15,11 @@ import type { Step } from "./step.mjs";
 
 /** Packages whose code goes into the bundle. Users do not install them, so they are devDependencies. */
 const BUNDLED = [
+  "@ai-sdk",
   "@clack/prompts",
   "@lezer",
   "@modelcontextprotocol/server",
+  "ai",
   "chokidar",
   "commander",
   "csv-parse",

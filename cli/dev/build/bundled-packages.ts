@@ -8,6 +8,9 @@ import type { Step } from "./step.mjs";
 
 const ROOT = `${withSlashes(resolve())}/`;
 
+/** Packages that are published without a license file, each with one from the same repository that has it. */
+const SAME_LICENSE: Readonly<Record<string, string>> = { "@ai-sdk/provider-utils": "ai" };
+
 /** Our own modules have no side effects, and a package says whether it has any. */
 export const WITHOUT_OUR_SIDE_EFFECTS: NonNullable<InputOptions["treeshake"]> = {
   moduleSideEffects: (id) => (packageFolder(id) === undefined ? false : undefined),
@@ -43,13 +46,14 @@ export function packageFolder(file: string): string | undefined {
 }
 
 function packageNotices(folder: string, modules: readonly string[]): string[] {
-  const read = (file: string): string => readFileSync(join(folder, file), "utf8");
   const {
     name = "",
     version,
     license,
-  } = JSON.parse(read("package.json")) as Record<string, string>;
-  const files = readdirSync(folder).filter((file) =>
+  } = JSON.parse(readFileSync(join(folder, "package.json"), "utf8")) as Record<string, string>;
+  const licensed = name in SAME_LICENSE ? `node_modules/${SAME_LICENSE[name]}` : folder;
+  const read = (file: string): string => readFileSync(join(licensed, file), "utf8");
+  const files = readdirSync(licensed).filter((file) =>
     /^(licen[cs]e|notice|thirdpartynotice)/i.test(file),
   );
   // Code in the public domain needs no notice.

@@ -21,7 +21,7 @@ interface Arguments {
 const UNLISTED = ["minLength", "maxLength", "maxItems", "pattern", "additionalProperties"] as const;
 
 /** The schema that clients get. It names no dialect, since a validator refuses one that it does not know. */
-export function listedSchema({ input }: Tool): Shape & Record<string, unknown> {
+export function listedSchema({ input }: Pick<Tool, "input">): Shape & Record<string, unknown> {
   const { $schema: _dialect, ...schema } = z.toJSONSchema(input, {
     io: "input",
     override({ jsonSchema }) {
@@ -36,7 +36,7 @@ export function listedSchema({ input }: Tool): Shape & Record<string, unknown> {
  * to every call, so the call goes ahead.
  * @throws KataError `tool-refused`
  */
-export function readArguments(tool: Tool, sent: unknown): Arguments {
+export function readArguments(tool: Pick<Tool, "name" | "input">, sent: unknown): Arguments {
   const shape = listedSchema(tool);
   const names = Object.keys(tool.input.shape);
   const fields = Object.entries(fitValue(sent, shape) as object);

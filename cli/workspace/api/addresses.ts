@@ -10,6 +10,7 @@ export const NAMED_PAGES = {
   cards: "/cards",
   progress: "/progress",
   group: "/group",
+  model: "/model",
   manual: "/manual",
   search: "/search",
 } as const;

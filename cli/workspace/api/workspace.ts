@@ -7,6 +7,7 @@ import type { GroupApi } from "./group.ts";
 import type { KatasApi } from "./katas.ts";
 import type { LessonsApi } from "./lessons.ts";
 import type { ManualApi } from "./manual.ts";
+import type { ModelApi } from "./model.ts";
 import type { PlanApi } from "./plan.ts";
 import type { ProgressApi } from "./progress.ts";
 import type { RoundsApi } from "./rounds.ts";
@@ -25,6 +26,7 @@ export interface Operations {
   readonly katas: KatasApi;
   readonly lessons: LessonsApi;
   readonly manual: ManualApi;
+  readonly model?: ModelApi;
   readonly plan: PlanApi;
   readonly progress: ProgressApi;
   readonly rounds: RoundsApi;

@@ -1,6 +1,7 @@
 import { once } from "node:events";
 import { EXIT, type ExitCode, KataError } from "../../../../graders/model/index.ts";
 import type { CliContext } from "../../../context.ts";
+import { modelApi } from "../../../llm/model-api.ts";
 import { openBrowser } from "../../dialogues/open-browser.ts";
 import { terminalFace } from "../../dialogues/terminal-face.ts";
 import { untilInterrupted } from "../../io/interrupt.ts";
@@ -41,6 +42,7 @@ export async function run(
     const workspace = {
       ...local,
       designs: { ...local.designs, received: async () => received ?? null },
+      model: modelApi(ctx, local),
     };
     const keys = new Keys();
     const server = await serveApp(workspace, keys, port);
