@@ -91,7 +91,7 @@ const MAY_IMPORT = {
   "graders/class/*": `${BELOW_USERS} ${engine("designs", "worksheets")} graders/records/workspace.ts zod yaml yauzl csv-parse/sync`,
   "cli/app/site/*.test.ts": "cli/app/site/* graders/* node:* vitest fast-check",
   "cli/app/whiteboard/([a-z-]+|guide/guide).test.ts":
-    "cli/app/whiteboard/* cli/ui/worksheet/* graders/* vitest fast-check type:react @testing-library/react",
+    "cli/app/whiteboard/* cli/ui/worksheet/* graders/* vitest fast-check react @testing-library/react",
   "cli/app/pages/(walk-through/(answer-pages|level/level-page)|search/search-page).test.ts":
     "cli/* graders/* vitest @testing-library/react",
   "cli/app/(controls/confirm-button|whiteboard/review/answers|shell/deferred-router|pages/katas/use-attempt|pages/designs/(answer-link|compare/use-own-sheet|use-first-design|unseen-gate)).test.ts":

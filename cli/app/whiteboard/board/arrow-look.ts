@@ -15,6 +15,7 @@ export interface ArrowLook extends Link {
   /** Whether the call is asynchronous, which is drawn dashed. */
   readonly isHandOff: boolean;
   readonly isSelected?: boolean | undefined;
+  readonly isNew?: boolean | undefined;
   /** The label that the user gave the arrow. */
   readonly caption?: string | undefined;
   /** Use `badgeOf` to create a label without text. */

@@ -75,6 +75,7 @@ export function BoxFace({ look, button, renderRow, className, children }: Props)
           className="box-front"
           data-box={name}
           title={name}
+          aria-description={look.isNew ? "new" : undefined}
           {...button}
         >
           {heading}

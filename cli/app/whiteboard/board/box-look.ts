@@ -26,7 +26,7 @@ export type RowLook = {
 export type BoxLook = Pick<BoxContents, "name" | "kind" | "isCompact"> & {
   readonly rows: readonly RowLook[];
   readonly isSelected?: boolean | undefined;
-  /** Whether the changes that have not run yet have added it. */
+  /** Whether a model, or a change that has not run yet, has just added it. */
   readonly isNew?: boolean | undefined;
   readonly halo?: Tone | undefined;
   readonly isDimmed?: boolean | undefined;

@@ -3,6 +3,7 @@ import {
   type MouseEvent,
   type ReactElement,
   type ReactNode,
+  use,
   useMemo,
   useRef,
   useState,
@@ -14,13 +15,14 @@ import type { BoxLook } from "../board/box-look.ts";
 import { sceneOf } from "../board/scene.ts";
 import { boundsOf } from "../layout/area.ts";
 import { dropBox } from "../layout/keep-places.ts";
-import type { Link } from "../layout/link.ts";
+import { isSameLink, type Link } from "../layout/link.ts";
 import { noteArea } from "../layout/note-size.ts";
 import { useLayout } from "../state/use-layout.ts";
 import { useUnchanged } from "../state/use-unchanged.ts";
 import { useWhiteboard } from "../state/whiteboard.ts";
 import { ArrowEdge, type ArrowEdgeType } from "./arrow-edge.tsx";
 import { BoxNode, type BoxNodeType, RowRenderer, type RenderRow } from "./box-node.tsx";
+import { NewParts } from "./new-parts.ts";
 import { NoteNode, type NoteNodeType } from "./note-node.tsx";
 import { GeometryContext } from "./place.ts";
 import { useEdges } from "./use-edges.ts";
@@ -56,9 +58,16 @@ export interface CanvasProps {
 
 /** The boxes and arrows of the sheet, as a stage wants them to look. Boxes and notes can be moved in every stage. */
 export function Canvas(props: CanvasProps): ReactElement {
-  const { boxes, arrows, renderRow, gestures, focus, bottomPx = DOCK_PX, children } = props;
+  const { renderRow, gestures, focus, bottomPx = DOCK_PX, children } = props;
   const { isCompact = false } = props;
   const { sheet, board } = useWhiteboard();
+  const added = use(NewParts);
+  const boxes = props.boxes.map((box) =>
+    added.boxes.includes(box.name) ? { ...box, isNew: true } : box,
+  );
+  const arrows = props.arrows.map((arrow) =>
+    added.arrows.some((it) => isSameLink(it, arrow)) ? { ...arrow, isNew: true } : arrow,
+  );
   const frame = useRef<HTMLDivElement>(null);
   const { positions, isTidy } = useLayout();
   const [dragged, setDragged] = useState<readonly [string, Point]>();

@@ -29,7 +29,7 @@ export function useEdges(
       type: "arrow",
       source: nodeId(look.from),
       target: nodeId(look.to),
-      ariaLabel: `${look.from} calls ${look.to}${look.caption ? `: ${look.caption}` : ""}`,
+      ariaLabel: `${look.isNew ? "New: " : ""}${look.from} calls ${look.to}${look.caption ? `: ${look.caption}` : ""}`,
       data: { look, ...drawn },
     };
   });
