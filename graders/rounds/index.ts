@@ -185,7 +185,10 @@ export {
 export { scalingStatement, scalingTask, SHARED_RULES_FILE } from "./system/scaling-statement.ts";
 export { scoreScaling } from "./system/score-scaling.ts";
 export { sharedRulesPage } from "./system/shared-rules-page.ts";
-export { proposalOf, type Translated } from "./design/proposal/proposal-of.ts";
+export { numberedDesign } from "./design/proposal/numbered-design.ts";
+export { objectionsTo } from "./design/proposal/objections.ts";
+export { proposalOf } from "./design/proposal/proposal-of.ts";
+export { sessionOfWords, type Translated } from "./design/proposal/read-translation.ts";
 export type {
   Proposal,
   ProposedChange,
@@ -193,4 +196,4 @@ export type {
   ProposedStep,
   UnusedWords,
 } from "./design/proposal/proposal.ts";
-export type { Translation } from "./design/proposal/translation.ts";
+export { Translation } from "./design/proposal/translation.ts";

@@ -116,6 +116,18 @@ export function phrasesOf(clause: Clause, { verb }: LinePart): Phrase[] {
   return fitting.length > 0 ? fitting : all;
 }
 
+/** Every phrase that the editor offers, right and wrong alike, in a line for each clause. */
+export function phraseMenus(): string[] {
+  const menus: string[] = [];
+  for (const attribute of new Set(CLAUSES.map((it) => it.attribute))) {
+    const clauses = CLAUSES.filter((it) => it.attribute === attribute && !it.isTiming);
+    const phrases = new Set(clauses.flatMap(allPhrasesOf).map(({ text }) => text));
+    const names = clauses.map(({ name }) => name).join("; ");
+    if (phrases.size > 0) menus.push(`${names}: ${[...phrases].join(" | ")}`);
+  }
+  return menus;
+}
+
 function allPhrasesOf({ attribute, isTiming }: Clause): Phrase[] {
   return (isTiming ? TIMING : PHRASES).filter(({ pairs }) => pairs[0]?.[0] === attribute);
 }

@@ -28,6 +28,7 @@ export {
 } from "./change-step.ts";
 export {
   type ClauseOption,
+  phraseMenus,
   clausesFor,
   filterClauses,
   hasOneOption,

@@ -46,7 +46,7 @@ const DictatedBox = z.strictObject({
 });
 export type DictatedBox = z.infer<typeof DictatedBox>;
 
-const DictatedPath = z.strictObject({
+export const DictatedPath = z.strictObject({
   request: Name.describe("Its ID, or a job's name"),
   steps: z.array(z.string().max(500)).max(100).describe("All of them: `API->>DB: write notes`"),
   quote,
@@ -55,6 +55,12 @@ const DictatedPath = z.strictObject({
 });
 export type DictatedPath = z.infer<typeof DictatedPath>;
 
+export const DictatedPart = z.strictObject({
+  part: z.enum(["requirements", "dataModel", "api", "policy"]),
+  text: z.string().max(10_000),
+  quote,
+});
+
 export const Dictation = z.strictObject({
   boxes: listOf(z.preprocess(withOwnFieldNames, DictatedBox)),
   paths: listOf(DictatedPath),
@@ -62,13 +68,7 @@ export const Dictation = z.strictObject({
     "For the open challenge: `3: <what step 3 does>`, `after 3: API -> DB: read notes`, `remove 3`, `move 3 to 2`, `explain: <words>`, `as drawn`",
   ),
   estimates: listOf(z.strictObject({ id: Name, figure: Line, quote })),
-  parts: listOf(
-    z.strictObject({
-      part: z.enum(["requirements", "dataModel", "api", "policy"]),
-      text: z.string().max(10_000),
-      quote,
-    }),
-  ).describe(
+  parts: listOf(DictatedPart).describe(
     "Replaces the part. Lines like `notes(id pk, slug unique)`, `POST /notes {body} -> 201 {id}`, `timeout=1s, retries=3, backoff=1s`",
   ),
   decisions: listOf(quote).describe("Quotes, kept as notes"),

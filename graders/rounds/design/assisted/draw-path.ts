@@ -81,7 +81,7 @@ function unknownRequest(sheet: string, request: string): Error {
   );
 }
 
-function attributeNames({ steps }: Diagram): string[] {
+export function attributeNames({ steps }: Diagram): string[] {
   return steps.flatMap((step) => [
     ...step.reading.parts.flatMap(({ attributes }) => [...attributes.keys()]),
     ...stepMessage(step).parts.flatMap(({ pairs = [] }) => pairs.map(([name]) => name)),

@@ -31,8 +31,8 @@ export function changedSteps(system: System, before: string, after: string): Cha
   for (const diagram of readBoard(after).diagrams) {
     const old = readBoard(before).diagrams.find(({ id }) => id === diagram.id);
     if (old !== undefined && textOf(before, old) === textOf(after, diagram)) continue;
-    const was = old?.steps.map((step) => stepSentence(system, before, old, step)) ?? [];
-    const now = diagram.steps.map((step) => stepSentence(system, after, diagram, step));
+    const was = old === undefined ? [] : readSteps(system, before, old).map(withEnds);
+    const now = readSteps(system, after, diagram).map(withEnds);
     const added: { number: number; sentence: string }[] = [];
     const removed: string[] = [];
     let number = 0;
@@ -74,17 +74,37 @@ export function withReadableLabels(system: System, sheet: string): string {
   return text;
 }
 
+/** A step as kata reads it. */
+export interface ReadStep {
+  readonly from: string;
+  readonly to: string;
+  /** `insert links, with a UUID` */
+  readonly sentence: string;
+  /** The words of the step that kata keeps, but does not test. */
+  readonly comment: string;
+}
+
+export function readSteps(system: System, sheet: string, diagram: Diagram): ReadStep[] {
+  return diagram.steps.map((step) => {
+    const { from, to } = step;
+    const typed = unescaped(step.text);
+    const place = placeOf(system, sheet, diagram, step);
+    if (place === undefined || !place.dialect.isTyped)
+      return { from, to, sentence: typed, comment: "" };
+    const { parts, note } = sentenceOf(place);
+    if (parts.length === 0)
+      return { from, to, sentence: `“${typed}” (kata cannot read this yet)`, comment: "" };
+    // The note leaves out a plain call's words, which are its name.
+    const words = note || readingAt(place, step).ignored.join(" ");
+    const remark = meaningfulWords(words).length > 0 ? ` (${unescaped(words)})` : "";
+    const sentence = `${parts.map(partWords).join(" + ")}${ownCase(place)}${remark}`;
+    return { from, to, sentence, comment: note && remark && unescaped(note) };
+  });
+}
+
 /** `Web → MySQL: insert links, with a UUID` */
-function stepSentence(system: System, sheet: string, diagram: Diagram, step: Step): string {
-  const ends = `${step.from} → ${step.to}`;
-  const place = placeOf(system, sheet, diagram, step);
-  if (place === undefined || !place.dialect.isTyped) return `${ends}: ${unescaped(step.text)}`;
-  const { parts, note } = sentenceOf(place);
-  if (parts.length === 0) return `${ends}: “${unescaped(step.text)}” (kata cannot read this yet)`;
-  // The note leaves out a plain call's words, which are its name.
-  const words = note || readingAt(place, step).ignored.join(" ");
-  const remark = meaningfulWords(words).length > 0 ? ` (${unescaped(words)})` : "";
-  return `${ends}: ${parts.map(partWords).join(" + ")}${ownCase(place)}${remark}`;
+export function withEnds({ from, to, sentence }: ReadStep): string {
+  return `${from} → ${to}: ${sentence}`;
 }
 
 /** The candidate's words for a case that kata has no clause for, such as "offline". */

@@ -1,15 +1,95 @@
-import type { System } from "../../../designs/task/system.ts";
-import type { Proposal } from "./proposal.ts";
-import type { Translation } from "./translation.ts";
+import { withoutControls } from "../../../model/index.ts";
+import { type ChangedFlow, changedFlows } from "./changed-flows.ts";
+import { drawChanges } from "./draw-changes.ts";
+import { type Change, quotedPassages } from "./group-edits.ts";
+import { newBlanks } from "./new-blanks.ts";
+import { otherChanges } from "./other-changes.ts";
+import { sentencePassages, without } from "./passages.ts";
+import type { Proposal, ProposedFlow, UnusedWords } from "./proposal.ts";
+import { readTranslation, type ReadTranslation, type Translated } from "./read-translation.ts";
 
-export interface Translated {
-  readonly system: System;
-  readonly sheet: string;
-  readonly words: string;
-  readonly translation: Translation;
-}
+const ALPHABET = "abcdefghijklmnopqrstuvwxyz";
+const MAX_REASON_LENGTH = 200;
 
 /** Pure. @param leftOut the letters of the changes that the user does not want */
-export function proposalOf({ sheet }: Translated, _leftOut: readonly string[] = []): Proposal {
-  return { sheet, changes: [], flows: [], unused: [], blanks: [] };
+export function proposalOf(translated: Translated, leftOut: readonly string[] = []): Proposal {
+  const { sheet, words } = translated;
+  const whole = readTranslation(translated);
+  const { session } = whole;
+  const offered = whole.changes.filter((it) => hasEffect(whole, it));
+  const letters = new Map(offered.map((change, at) => [change, letterAt(at)]));
+  const wanted = offered.filter((it) => !leftOut.includes(letters.get(it) ?? ""));
+  const drawn =
+    wanted.length === whole.changes.length ? whole.drawn : drawChanges(session, sheet, wanted);
+  // A change that needs one that is left out goes with it.
+  const kept = wanted.filter((it) => !drawn.refused.has(it));
+  const flows = changedFlows(session.system, drawn, kept);
+  const unused = unusedWords(translated, whole, offered);
+  return {
+    sheet: drawn.sheet,
+    changes: [...letters].map(([change, letter]) => {
+      const rest = without(words, change.passages, unused);
+      return {
+        letter,
+        passages: rest.length > 0 ? rest : change.passages,
+        isLeftOut: !kept.includes(change),
+        ...otherChanges(session.system, whole.drawn, change),
+      };
+    }),
+    flows: flows.map((flow) => withLetters(flow, letters)),
+    unused,
+    blanks: newBlanks(session, drawn.renamed, drawn.sheet),
+  };
+}
+
+function hasEffect({ session, drawn, flows }: ReadTranslation, change: Change): boolean {
+  if (drawn.refused.has(change)) return false;
+  const hasSteps = flows.some(({ steps }) => steps.some((it) => it.change === change));
+  return hasSteps || otherChanges(session.system, drawn, change).others.length > 0;
+}
+
+/** `a` to `z`, then `aa`. */
+function letterAt(index: number): string {
+  const before = Math.floor(index / ALPHABET.length);
+  return (before === 0 ? "" : letterAt(before - 1)) + ALPHABET.charAt(index % ALPHABET.length);
+}
+
+function withLetters(flow: ChangedFlow, letters: ReadonlyMap<Change, string>): ProposedFlow {
+  const steps = flow.steps.map(({ state, number, from, to, sentence, comment, change }) => ({
+    state,
+    number,
+    from,
+    to,
+    sentence,
+    comment,
+    letter: change && letters.get(change),
+  }));
+  return { ...flow, steps };
+}
+
+/** kata finds these itself, so a model cannot drop words unnoticed. The model may only add to them, and give reasons. */
+function unusedWords(
+  { words, translation }: Translated,
+  { session, changes, drawn }: ReadTranslation,
+  offered: readonly Change[],
+): UnusedWords[] {
+  const unused: UnusedWords[] = [];
+  const add = (passages: Change["passages"], why?: UnusedWords["why"]): void => {
+    for (const it of without(words, passages, unused)) unused.push({ ...it, why });
+  };
+  for (const change of changes.filter((it) => !offered.includes(it))) {
+    const refused = drawn.refused.get(change)?.why;
+    const text =
+      refused === undefined
+        ? "kata reads no change in what your model made of this."
+        : `kata refused what your model made of this: ${refused}.`;
+    add(change.passages, { by: "kata", text });
+  }
+  for (const { quote, why } of translation.unexpressed ?? []) {
+    const text = withoutControls(why).slice(0, MAX_REASON_LENGTH);
+    add(quotedPassages(session, words, quote), { by: "model", text });
+  }
+  const used = offered.flatMap(({ passages }) => passages);
+  add(without(words, sentencePassages(words), used));
+  return unused.toSorted((a, b) => a.start - b.start);
 }

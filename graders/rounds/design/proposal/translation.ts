@@ -1,4 +1,58 @@
-import type { Dictation } from "../assisted/dictation.ts";
+import { z } from "zod";
+import { Dictation, DictatedPart, DictatedPath } from "../assisted/dictation.ts";
 
-/** What a model makes of the user's words. */
-export type Translation = Dictation;
+/* A dictation that edits by line number, so that it cannot touch a line that the user did not mention. */
+
+const MAX_ITEMS = 80;
+const LineNumber = z.int().min(0).max(1000);
+const Place = {
+  replaces: z.array(LineNumber).max(100).optional().describe("The numbers of the lines to remove"),
+  after: LineNumber.optional().describe(
+    "Where the new lines go; 0 is the top. By default, in place of the removed lines, or else at the end",
+  ),
+};
+
+const PathEdit = DictatedPath.pick({ request: true, quote: true }).extend({
+  steps: DictatedPath.shape.steps.describe("Only the new lines: `API->>DB: write notes`"),
+  ...Place,
+});
+export type PathEdit = z.infer<typeof PathEdit>;
+
+const PartEdit = DictatedPart.extend(Place);
+export type PartEdit = z.infer<typeof PartEdit>;
+
+const { quote, request: Name } = DictatedPath.shape;
+
+/** What a model makes of the user's words. The descriptions are written for the model. */
+export const Translation = z.strictObject({
+  renames: z
+    .array(
+      z.strictObject({
+        box: Name.describe("Its old name"),
+        to: Name.describe("Its new name"),
+        quote,
+      }),
+    )
+    .max(MAX_ITEMS)
+    .optional(),
+  boxes: Dictation.shape.boxes,
+  paths: z.array(PathEdit).max(MAX_ITEMS).optional(),
+  parts: z
+    .array(PartEdit)
+    .max(MAX_ITEMS)
+    .optional()
+    .describe(
+      "`text` has only the new lines, like `notes(id pk, slug unique)`, `POST /notes {body} -> 201 {id}`, `timeout=1s`",
+    ),
+  estimates: Dictation.shape.estimates,
+  unexpressed: z
+    .array(
+      z.strictObject({
+        quote,
+        why: z.string().max(1000).describe("One short sentence, to the user"),
+      }),
+    )
+    .max(MAX_ITEMS)
+    .optional(),
+});
+export type Translation = z.infer<typeof Translation>;

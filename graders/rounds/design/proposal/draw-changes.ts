@@ -1,0 +1,149 @@
+import { nameProblem, renameBox } from "../../../designs/sheet/edit/edit-boxes.ts";
+import { findBox, readBoard } from "../../../designs/sheet/edit/read-board.ts";
+import type { Dictation } from "../assisted/dictation.ts";
+import { drawDictation } from "../assisted/draw-dictation.ts";
+import { attributeNames } from "../assisted/draw-path.ts";
+import { Refusal, refusal } from "../assisted/refusal.ts";
+import type { Session } from "../session.ts";
+import { type EditedLine, editListedLines, type LineEdit } from "./edit-listed-lines.ts";
+import type { Change } from "./group-edits.ts";
+import { partLines, pathLines } from "./listed-lines.ts";
+import type { PartEdit } from "./translation.ts";
+
+export interface DrawnChanges {
+  /** The old sheet under the new names, against which a step counts as changed. */
+  readonly renamed: string;
+  readonly sheet: string;
+  /** The edited lines of each request or job, by its ID or its new name. */
+  readonly paths: ReadonlyMap<string, readonly EditedLine<Change>[]>;
+  readonly parts: ReadonlyMap<PartEdit["part"], readonly EditedLine<Change>[]>;
+  readonly refused: ReadonlyMap<Change, Refusal>;
+}
+
+/** Draws each change whole or not at all, since half of a change says something else. Pure. */
+export function drawChanges(
+  session: Session,
+  sheet: string,
+  changes: readonly Change[],
+): DrawnChanges {
+  const together = attempt(session, sheet, changes);
+  if (!(together instanceof Refusal)) return together;
+  const accepted: Change[] = [];
+  const refused = new Map<Change, Refusal>();
+  let drawn = drawAll(session, sheet, []);
+  // A change may need a box or a job that a later one adds, so the refused get a second try.
+  for (const change of [...changes, ...changes]) {
+    if (accepted.includes(change)) continue;
+    const tried = changes.filter((it) => it === change || accepted.includes(it));
+    const result = attempt(session, sheet, tried);
+    if (result instanceof Refusal) {
+      refused.set(change, result);
+      continue;
+    }
+    refused.delete(change);
+    accepted.push(change);
+    drawn = result;
+  }
+  return { ...drawn, refused };
+}
+
+function attempt(...args: Parameters<typeof drawAll>): DrawnChanges | Refusal {
+  try {
+    return drawAll(...args);
+  } catch (error) {
+    if (error instanceof Refusal) return error;
+    throw error;
+  }
+}
+
+function drawAll(session: Session, before: string, changes: readonly Change[]): DrawnChanges {
+  let renamed = before;
+  for (const { box, to } of changes.flatMap(({ edits }) => edits.renames ?? []))
+    renamed = withNewName(renamed, box, to);
+  const [paths, parts] = [editedPaths(renamed, changes), editedParts(renamed, changes)];
+  const boxes = changes.flatMap(({ edits }) => edits.boxes ?? []);
+  // Each edit's own quote has been checked. Several edits make one path, which all of the words stand for.
+  const quote = changes.flatMap(({ edits }) => Object.values(edits).flat())[0]?.quote ?? "";
+  const added = drawWhole(session, renamed, {
+    boxes: boxes.filter(({ remove }) => remove !== true),
+    estimates: changes.flatMap(({ edits }) => edits.estimates ?? []),
+    parts: [...parts].map(([part, lines]) => ({
+      part,
+      text: newLines(lines).join(part === "policy" ? ", " : "\n"),
+      quote,
+    })),
+    // A rewritten step says only what its new line says.
+    paths: [...paths].map(([request, lines]) => ({
+      request,
+      steps: newLines(lines),
+      quote,
+      dropAttributes: readBoard(renamed).diagrams.flatMap(attributeNames),
+    })),
+  });
+  // A box goes last, with the steps that still use it.
+  const sheet = drawWhole(session, added, { boxes: boxes.filter(({ remove }) => remove === true) });
+  return { renamed, sheet, paths, parts, refused: new Map() };
+}
+
+function drawWhole(session: Session, sheet: string, dictation: Dictation): string {
+  const drawn = drawDictation(session, sheet, dictation);
+  const [leftOut] = drawn.leftOut;
+  if (leftOut !== undefined) throw leftOut.error;
+  return drawn.sheet;
+}
+
+function withNewName(sheet: string, from: string, to: string): string {
+  if (findBox(readBoard(sheet), from) === undefined)
+    throw refusal(`there is no box "${from}"`, "Name a box of the listed design.");
+  const problem = nameProblem(sheet, from, to);
+  if (problem !== undefined) throw refusal(`a box cannot be called "${to}"`, problem);
+  return renameBox(sheet, from, to);
+}
+
+function editedPaths(sheet: string, changes: readonly Change[]): DrawnChanges["paths"] {
+  const { diagrams } = readBoard(sheet);
+  const edits = changes.flatMap((change) =>
+    (change.edits.paths ?? []).map(({ request, steps, ...place }) => ({
+      ...place,
+      target: request,
+      lines: linesOf(steps.join("\n")).filter((it) => it !== "sequenceDiagram"),
+      change,
+    })),
+  );
+  return editEach(edits, (request) => {
+    const diagram = diagrams.find(({ id }) => id === request);
+    return diagram === undefined ? [] : pathLines(sheet, diagram);
+  });
+}
+
+function editedParts(sheet: string, changes: readonly Change[]): DrawnChanges["parts"] {
+  const edits = changes.flatMap((change) =>
+    (change.edits.parts ?? []).map(({ part, text, ...place }) => ({
+      ...place,
+      target: part,
+      lines: linesOf(text),
+      change,
+    })),
+  );
+  return editEach(edits, (part) => partLines(sheet, part));
+}
+
+function editEach<Target>(
+  edits: readonly (LineEdit<Change> & { readonly target: Target })[],
+  listed: (target: Target) => string[],
+): Map<Target, EditedLine<Change>[]> {
+  const edited = new Map<Target, EditedLine<Change>[]>();
+  for (const target of new Set(edits.map((it) => it.target))) {
+    const own = edits.filter((it) => it.target === target);
+    edited.set(target, editListedLines(listed(target), own));
+  }
+  return edited;
+}
+
+function linesOf(text: string): string[] {
+  return text.split(/[\r\n]+/).flatMap((line) => line.trim() || []);
+}
+
+function newLines(lines: readonly EditedLine<Change>[]): string[] {
+  return lines.filter(({ state }) => state !== "removed").map(({ text }) => text);
+}

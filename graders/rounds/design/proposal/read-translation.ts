@@ -1,0 +1,47 @@
+import { parseWorksheet } from "../../../designs/sheet/document/parse-worksheet.ts";
+import type { System } from "../../../designs/task/system.ts";
+import { atVersion } from "../../../worksheets/worksheet-versions.ts";
+import type { Session } from "../session.ts";
+import { startSession } from "../start-session.ts";
+import { type ChangedFlow, changedFlows } from "./changed-flows.ts";
+import { drawChanges, type DrawnChanges } from "./draw-changes.ts";
+import { type GroupedEdits, groupEdits } from "./group-edits.ts";
+import type { Translation } from "./translation.ts";
+
+export interface Translated {
+  readonly system: System;
+  readonly sheet: string;
+  readonly words: string;
+  readonly translation: Translation;
+}
+
+/** A translation with all of its changes drawn. */
+export interface ReadTranslation extends GroupedEdits {
+  readonly session: Session;
+  readonly drawn: DrawnChanges;
+  readonly flows: readonly ChangedFlow[];
+}
+
+export function readTranslation(translated: Translated): ReadTranslation {
+  const { sheet, words, translation } = translated;
+  const { unexpressed: _unexpressed, ...edits } = translation;
+  const session = sessionOfWords(translated);
+  const grouped = groupEdits(session, words, edits);
+  const drawn = drawChanges(session, sheet, grouped.changes);
+  const accepted = grouped.changes.filter((it) => !drawn.refused.has(it));
+  return { ...grouped, session, drawn, flows: changedFlows(session.system, drawn, accepted) };
+}
+
+/** An interview that exists only in memory, with the words as its one turn, since an assistant's drawing needs one. */
+export function sessionOfWords({ system, sheet, words }: Omit<Translated, "translation">): Session {
+  const version = parseWorksheet(sheet).front?.version ?? system.version;
+  const session = startSession(atVersion(system, version), {
+    minutes: 45,
+    level: "senior",
+    role: "solo",
+    seed: 0,
+    overrides: {},
+  });
+  session.apply({ kind: "turn", speaker: "candidate", text: words, at: 0 });
+  return session;
+}
