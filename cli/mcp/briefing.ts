@@ -7,6 +7,7 @@ import {
   operationList,
   parseWorksheet,
   providersIn,
+  type System,
   withFigures,
 } from "../../graders/designs/index.ts";
 import { type Level, scopeRequests, taskQuestions } from "../../graders/rounds/index.ts";
@@ -16,6 +17,8 @@ import { bulletList, paragraphs } from "./tool.ts";
 
 const CANDIDATE_LEADS =
   "The candidate leads: they state the requirements and each request's guarantees. Add only one that is missing, as a product requirement, and never read out the list.";
+
+const REGIONS = "There are several regions: look up `limits`";
 
 const MANNERS: Readonly<Record<Level, string>> = {
   mid: "Expect a working design and sound basics. You may name the next topic when the candidate stalls. Before they trace a request, say what it must guarantee.",
@@ -42,7 +45,10 @@ export function briefing(round: Round): string {
       keyEstimates(system).map((id) => `${id}: ${system.estimates[id]?.label}`),
     ),
     bulletList("Requests to trace:", requestLines(round)),
-    bulletList("Steps for this problem:", specialSteps(round)),
+    bulletList("Steps for this problem:", [
+      ...specialSteps(system),
+      ...(system.design?.regions ? [REGIONS] : []),
+    ]),
     `The API must cover, in its paths or names: ${operationList(coreOperations(system, edition))}.`,
     bulletList(
       "Questions that next_question will bring up. Until then, keep them to yourself. If the candidate says every part of a choice unasked, draw it under `answers`:",
@@ -67,14 +73,12 @@ function requestLines({ session: { system, overrides }, sheet }: Round): string[
 }
 
 /** The data has no line here: an assistant would take our names for it instead of the candidate's. */
-function specialSteps({ session: { system } }: Round): string[] {
-  const { design: task } = system;
+export function specialSteps({ design: task }: System): string[] {
   if (task === undefined) return [];
   const lines: string[] = [];
   for (const [name, { label = "the provider" }] of providersIn(task))
     lines.push(`\`${name === "provider" ? "call" : `call ${name}`}\` reaches ${label}`);
   for (const [id, { label }] of Object.entries(task.work))
     lines.push(`\`Worker->>Worker: work ${id}\` ${label}`);
-  if (task.regions !== undefined) lines.push("There are several regions: look up `limits`");
   return lines;
 }

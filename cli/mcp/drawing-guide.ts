@@ -30,12 +30,12 @@ export function exampleDrawing(request: string): Dictation {
   };
 }
 
-const RULES = [
+export const STEP_RULES = [
   "`->>` waits, and `-)` does not. Draw one client box for each kind of user, and reuse it in every request. Leave out replies, `;` and `#`.",
   "A step to a store is SQL, a Redis command, or `read`, `write` or `delete` with its data. Add a stated detail as a phrase: `only if status = 'free'`, `with a TTL of 5m`, `with idempotency key orderId`. kata asks for any other that matters.",
   "Other steps: `send` to a queue, `deliver` from it, `relay` from a database's outbox or change stream, `hold` a connection, `push` to a client, `call other` for an unlisted third party (kind `external`). `write a + write b` is one transaction.",
   "Blocks close with `end`: `opt miss`, `opt failure` (fallback, dead letters), `par`, `loop every 30s`.",
-  "Background work, such as a cleanup, a batch or a webhook, is a job: name it as the path's `request`. What no step or table can express goes under `decisions`.",
+  "Background work, such as a cleanup, a batch or a webhook, is a job: name it as the path's `request`.",
 ];
 
 /** What it takes to draw a whole design. `look_up` has the rest. */
@@ -43,7 +43,7 @@ export function drawingGuide(): string {
   return paragraphs(
     "# Drawing",
     `For "${EXAMPLE_SPEECH}", send:\n${JSON.stringify(exampleDrawing("<its ID>"))}`,
-    bulletList("Steps:", RULES),
-    "A path replaces all steps of its request. Compare what `draw` read with what was said.",
+    bulletList("Steps:", STEP_RULES),
+    "What no step or table can express goes under `decisions`. A path replaces all steps of its request. Compare what `draw` read with what was said.",
   );
 }

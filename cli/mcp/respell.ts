@@ -4,7 +4,10 @@ import { matchName } from "./match-name.ts";
 import type { Round } from "./round.ts";
 
 /** The dictation with its names and IDs spelled as the round has them. */
-export function respell(dictation: Dictation, { session, sheet }: Round): Dictation {
+export function respell<Sent extends Dictation>(
+  dictation: Sent,
+  { session, sheet }: Pick<Round, "session" | "sheet">,
+): Sent {
   const board = readBoard(sheet.text);
   const boxNames = board.boxes.map(({ name }) => name);
   const questions = taskQuestions(session, sheet.text);
