@@ -35,7 +35,10 @@ export function changedFlows(
       state: "added" | "removed",
     ): ChangedStep[] => withSources(it ? readSteps(system, sheet, it) : [], state, lines, changes);
     const was = side(drawn.renamed, old, "removed");
-    const steps = diffOf(was, side(drawn.sheet, diagram, "added"));
+    const now = side(drawn.sheet, diagram, "added").map((step) =>
+      was.some(({ comment }) => comment === step.comment) ? { ...step, comment: "" } : step,
+    );
+    const steps = diffOf(was, now);
     if (steps.every(({ state }) => state === "kept")) continue;
     const title = system.design?.requests[id]?.label ?? name;
     flows.push({ id, title, isJob, isNew: was.length === 0, steps });

@@ -1,4 +1,9 @@
-import { readBoard } from "../../../designs/sheet/edit/read-board.ts";
+import {
+  type Board,
+  type Diagram,
+  findBox,
+  readBoard,
+} from "../../../designs/sheet/edit/read-board.ts";
 import { stepQuestions } from "../assisted/choice-questions.ts";
 import type { Session } from "../session.ts";
 
@@ -9,10 +14,20 @@ export function newBlanks(session: Session, before: string, after: string): stri
 }
 
 function blanksIn(session: Session, sheet: string): string[] {
-  const { boxes, table } = readBoard(sheet);
+  const board = readBoard(sheet);
+  const { boxes, table, diagrams } = board;
+  const untimed = diagrams.filter((it) => lacksTimer(board, it));
   const unlisted = boxes.filter((box) => table.every(({ line }) => line !== box.line));
   return [
     ...unlisted.map(({ name }) => `What kind of box is ${name}?`),
+    ...untimed.map(({ name }) => `How often does the job “${name}” run?`),
     ...stepQuestions(session, sheet).map(({ ask }) => ask),
   ];
+}
+
+/** A job that a server begins needs a timer. A message or a webhook begins any other job. */
+function lacksTimer(board: Board, { isJob, steps }: Diagram): boolean {
+  const starter = findBox(board, steps[0]?.from)?.kind;
+  const hasTimer = steps.some(({ frames }) => frames.some(({ keyword }) => keyword === "loop"));
+  return isJob && (starter === "worker" || starter === "service") && !hasTimer;
 }

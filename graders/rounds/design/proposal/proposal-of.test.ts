@@ -187,6 +187,7 @@ test("notes for a blank board become boxes, a request and a job, and what they l
   ]);
   expect(flows.at(-1)).toMatchObject({ title: "Cleanup", isJob: true, isNew: true });
   expect(blanks).toContain("What kind of box is Sweeper?");
+  expect(blanks).toContain("How often does the job “Cleanup” run?");
 });
 
 test("the model hears of words that kata ignores, and of a step sent twice", () => {

@@ -24,7 +24,7 @@ export interface ProposedStep {
   readonly to: string;
   /** What it does, as kata reads it. */
   readonly sentence: string;
-  /** The words in the sentence that kata would keep, but not test. Usually empty. */
+  /** New words in the sentence that kata would keep, but not test. Usually empty. */
   readonly comment: string;
   /** The change that adds or removes it. */
   readonly letter?: string | undefined;

@@ -1,0 +1,61 @@
+import { expect, test } from "vitest";
+import { SHORTENER, shortenerSheet } from "../../../graders/fixtures/round-sheets.ts";
+import { type ScriptStep, scriptedModel } from "../fixtures/scripted-model.ts";
+import { translate } from "./translate.ts";
+
+const words = "Check MySQL for the key first.";
+const CHECK = { request: "shorten", steps: ["Web->>MySQL: read links"], after: 1, quote: words };
+
+function saying(said: string, ...script: ScriptStep[]) {
+  const { ask, requests } = scriptedModel(...script);
+  const input = { system: SHORTENER.slug, sheet: shortenerSheet(), words: said };
+  return { requests, translation: translate(ask, SHORTENER, input, {}) };
+}
+
+test("a translation that kata can read takes one request, and names its request by ID", async () => {
+  const paths = [{ ...CHECK, request: "Shorten a URL" }];
+  const { translation, requests } = saying(words, { propose: { paths } });
+  expect((await translation).paths).toEqual([CHECK]);
+  expect(requests).toHaveLength(1);
+});
+
+test("the model sees the design and the words, and nothing to repair them from", async () => {
+  const { translation, requests } = saying(words, { propose: {} });
+  await translation;
+  const { instructions, messages, tools } = requests[0]!;
+  const sent = JSON.stringify([instructions, messages]);
+  const { requests: tasks, challenges = [] } = SHORTENER.design!;
+  const withheld = [
+    ...Object.values(tasks).map(({ task }) => task),
+    ...challenges.map(({ title }) => title),
+    ...SHORTENER.requirements.map(({ text }) => text),
+  ];
+  expect(withheld.length).toBeGreaterThan(10);
+  expect(withheld.filter((it) => sent.includes(it))).toEqual([]);
+  expect(JSON.stringify(messages)).toContain("2  Web->>MySQL: insert links");
+  expect(instructions).not.toMatch(/MySQL|for the key first/);
+  expect(tools.map(({ name }) => name)).toEqual(["propose"]);
+});
+
+test("the model hears what kata refused, and its correction counts", async () => {
+  const { translation, requests } = saying(
+    words,
+    { propose: { paths: [{ ...CHECK, after: 9 }] } },
+    { propose: { paths: [CHECK] } },
+  );
+  expect((await translation).paths).toEqual([CHECK]);
+  expect(JSON.stringify(requests[1]!.messages)).toContain("there is no line 9");
+});
+
+test("a model that stands by its translation is not asked again", async () => {
+  const paths = [{ ...CHECK, steps: ["Web->>Bloom: read links"] }];
+  const { translation, requests } = saying(words, { propose: { paths } }, "done");
+  expect((await translation).paths).toEqual(paths);
+  expect(requests).toHaveLength(2);
+});
+
+test("a model that only talks, or sends nonsense, gives an error after three requests", async () => {
+  const { translation, requests } = saying(words, "Sure!", { propose: { paths: 7 } }, { rm: {} });
+  await expect(translation).rejects.toMatchObject({ code: "model-reply-unusable" });
+  expect(requests).toHaveLength(3);
+});
