@@ -25,7 +25,13 @@ export { drawDictation, type DrawnDictation } from "./design/assisted/draw-dicta
 export { candidateText, isEvidence } from "./design/assisted/quotations.ts";
 export { refusal } from "./design/assisted/refusal.ts";
 export { unquotedSentences } from "./design/assisted/unquoted-sentences.ts";
-export { changedSteps, withReadableLabels } from "./design/assisted/readable-steps.ts";
+export {
+  changedSteps,
+  diagramTitle,
+  readSteps,
+  withEnds,
+  withReadableLabels,
+} from "./design/assisted/readable-steps.ts";
 export {
   designRevisionOf,
   isAsAssistantLeftIt,

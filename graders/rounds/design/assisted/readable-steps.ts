@@ -53,7 +53,7 @@ function textOf(sheet: string, { fences }: Diagram): string {
 }
 
 /** A request or a job, named by what it does. */
-function diagramTitle({ design }: System, { id, name, isJob }: Diagram): string {
+export function diagramTitle({ design }: System, { id, name, isJob }: Diagram): string {
   return isJob ? `the job “${name}”` : `“${design?.requests[id]?.label ?? name}”`;
 }
 
