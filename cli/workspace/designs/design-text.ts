@@ -9,12 +9,26 @@ import {
 } from "../../../graders/designs/index.ts";
 import { withReadableLabels, writtenAnswer } from "../../../graders/rounds/index.ts";
 
-/** What the candidate has put on a sheet, without the sheet's own instructions. */
-export function designText(system: System, sheet: string): string {
+/**
+ * What the candidate has put on a sheet, without the sheet's own instructions.
+ * @param labelOf what to put before a line of a slot, a box or a diagram, by its number in the sheet
+ */
+export function designText(
+  system: System,
+  sheet: string,
+  labelOf: (line: number) => string = () => "",
+): string {
+  const labeled = (text: string, first: number): string =>
+    text
+      .split("\n")
+      .map((line, at) => labelOf(first + at) + line)
+      .join("\n");
   const { rows, slots } = parseWorksheet(sheet);
   const { table, diagrams } = readBoard(sheet);
   const figures = [...rows.values()].filter(({ answer, how }) => answer + how !== "");
-  const boxes = table.map(({ line }) => lineAt(sheet, line)).filter((row) => /[^\s|:-]/.test(row));
+  const boxes = table
+    .filter(({ line }) => /[^\s|:-]/.test(lineAt(sheet, line)))
+    .map(({ line }) => labeled(lineAt(sheet, line), line));
   const readable = withReadableLabels(system, sheet);
   const policy = writtenPolicy(sheet);
   const answers = Object.entries(system.design?.questions ?? {}).flatMap(
@@ -32,7 +46,9 @@ export function designText(system: System, sheet: string): string {
         ({ id, answer, how }) => `${id}: ${answer && how ? `${answer} (${how})` : answer || how}`,
       ),
     ),
-    ...[...slots.values()].map(({ id, body }) => body.trim() !== "" && `${id}:\n${body}`),
+    ...[...slots.values()].map(
+      ({ id, body, line }) => body.trim() !== "" && `${id}:\n${labeled(body, line)}`,
+    ),
     boxes.join("\n"),
     policy !== "" && `policy: ${policy}`,
     ...diagrams
@@ -40,7 +56,7 @@ export function designText(system: System, sheet: string): string {
       .map(({ id, name, isJob, fences }) =>
         [
           isJob ? `${name} (${id}):` : `${id}:`,
-          ...fences.map((fence) => fenceBody(readable, fence)),
+          ...fences.map((fence) => labeled(fenceBody(readable, fence), fence.line)),
         ].join("\n"),
       ),
     listed("Answers:", answers),
