@@ -80,7 +80,7 @@ export {
 } from "./sheet/document/slots.ts";
 export { tidyLines } from "./sheet/document/split-blocks.ts";
 export { guessKind, kindToOffer } from "./sheet/drawing/guess-kind.ts";
-export type { BoxColumn } from "./sheet/drawing/read-boxes.ts";
+export { type BoxColumn, headingOf } from "./sheet/drawing/read-boxes.ts";
 export { isPolicyLine, parsePolicy } from "./sheet/drawing/read-policy.ts";
 export type { Frame } from "./sheet/drawing/read-sequence.ts";
 export { readableLine } from "./sheet/drawing/readable-line.ts";

@@ -1,7 +1,6 @@
 import { z } from "zod";
 import {
   editionWithTicks,
-  MAX_WORKSHEET_BYTES,
   openSystem,
   systemsInUse,
   findSystem,
@@ -19,18 +18,12 @@ import { pageData } from "../designs/page-data.ts";
 import type { DesignsApi, DesignSummary } from "../api/designs.ts";
 import { checked } from "./checked.ts";
 import { describeSystem } from "./designs/describe-system.ts";
+import { Reviewed } from "./designs/reviewed.ts";
 import { readWalkThroughRecords, walkThroughSummary } from "./designs/walk-through-records.ts";
 import type { LocalContext } from "./local-context.ts";
 
 const OfSystem = z.object({ system: z.string().max(100) });
 const Wanted = OfSystem.extend({ audience: z.enum(["candidate", "answers"]) });
-const Reviewed = OfSystem.extend({
-  sheet: z.string().max(MAX_WORKSHEET_BYTES),
-  round: z
-    .string()
-    .regex(/^[\w-]{1,150}$/)
-    .optional(),
-});
 const Done = OfSystem.extend({ action: z.custom<WalkThroughAction>(isWalkThroughAction) });
 
 export function localDesigns(ctx: LocalContext): DesignsApi {

@@ -1,0 +1,11 @@
+import { withoutControls } from "../../../graders/model/index.ts";
+
+const MAX_LENGTH = 600;
+/** These can make a text read in another order than it is written. */
+const DIRECTION_MARKS = /\p{Bidi_Control}/gu;
+
+/** A model's words as one line of bounded length. */
+export function plainText(words: string): string {
+  const line = withoutControls(words).replace(DIRECTION_MARKS, "").replace(/\s+/g, " ").trim();
+  return line.length > MAX_LENGTH ? `${line.slice(0, MAX_LENGTH - 1)}…` : line;
+}
