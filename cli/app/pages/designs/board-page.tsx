@@ -7,6 +7,7 @@ import { SaveStatus } from "../../controls/save-status.tsx";
 import { leftChallenges } from "../../data/left-challenges.ts";
 import { useCourses } from "../../data/use-courses.ts";
 import { useSyncedFile } from "../../data/use-synced-file.ts";
+import { WithOpinion } from "../../model/opinion/with-opinion.tsx";
 import { WhiteboardView } from "../../whiteboard/whiteboard-view.tsx";
 import { AnswerLink } from "./answer-link.tsx";
 import { isBlankSheet } from "./is-blank-sheet.ts";
@@ -55,18 +56,20 @@ export function BoardPage({ slug }: { readonly slug: string }): ReactElement {
     </>
   );
   return (
-    <WhiteboardView
-      page={page}
-      sheet={sheet}
-      challenge={leftChallenges.get(slug)}
-      menu={menu}
-      reviewButton={<ReviewRequestButton system={slug} sheet={sheet.text} />}
-      onSubmit={submit}
-      compareAddress={ADDRESS.compareDesigns(slug)}
-    >
-      <title>{`${page.system.title} · kata`}</title>
-      <SaveStatus file={file} />
-    </WhiteboardView>
+    <WithOpinion system={slug} sheet={sheet.text}>
+      <WhiteboardView
+        page={page}
+        sheet={sheet}
+        challenge={leftChallenges.get(slug)}
+        menu={menu}
+        reviewButton={<ReviewRequestButton system={slug} sheet={sheet.text} />}
+        onSubmit={submit}
+        compareAddress={ADDRESS.compareDesigns(slug)}
+      >
+        <title>{`${page.system.title} · kata`}</title>
+        <SaveStatus file={file} />
+      </WhiteboardView>
+    </WithOpinion>
   );
 }
 

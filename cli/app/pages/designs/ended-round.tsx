@@ -9,7 +9,10 @@ import { ADDRESS } from "../../../workspace/api/addresses.ts";
 
 import type { StoredRound } from "../../../workspace/api/rounds.ts";
 import { ButtonLink } from "../../controls/button-link.tsx";
+import { onFirstUse } from "../../controls/on-first-use.ts";
 import { useAction, useData } from "../../data/use-workspace.ts";
+import { WithOpinion } from "../../model/opinion/with-opinion.tsx";
+import { useModel } from "../../model/use-model.ts";
 import { LiveRound } from "../../whiteboard/interview/live-round.ts";
 import { RatedReport } from "../../whiteboard/report/round-report.tsx";
 import { useSheet } from "../../whiteboard/state/use-sheet.ts";
@@ -18,6 +21,10 @@ import { FriendOpinion } from "./friend/friend-opinion.tsx";
 import { ReviewRequestButton } from "./review-request-button.tsx";
 import { ShareButton } from "./share-button.tsx";
 import { useSystem } from "./use-system.ts";
+
+const ReportButton = onFirstUse(
+  async () => (await import("../../model/opinion/report-button.tsx")).ReportButton,
+);
 
 const OUTCOMES = {
   open: "This interview is still under way.",
@@ -54,32 +61,41 @@ export function EndedRound({
   );
   const twisted = useMemo(() => ({ ...page, changed: session.change?.set }), [page, session]);
   const hasNewFigures = Object.keys(twisted.changed ?? {}).length > 0;
-  const [isOnBoard, setOnBoard] = useState(false);
+  const [boardStage, setBoardStage] = useState<"review" | "defend">();
+  const hasModel = useModel() !== null;
+  const copyButton = <ReviewRequestButton system={system} sheet={handedIn} round={id} />;
   const title = <title>{`Your mock interview: ${page.system.title} · kata`}</title>;
-  if (isOnBoard)
-    return (
-      <WhiteboardView
-        page={twisted}
-        sheet={sheet}
-        opensIn="review"
-        menu={<ShareButton sheet={sheet.text} />}
-      >
-        {title}
-        <span className="save-status">
-          The interview is over, so changes here are not saved.
-          {hasNewFigures && " The load is that of the twist."}
-        </span>
-        <Button size="small" onClick={() => setOnBoard(false)}>
-          Back to the report
-        </Button>
-      </WhiteboardView>
-    );
-  return (
+  const board = boardStage && (
+    <WhiteboardView
+      page={twisted}
+      sheet={sheet}
+      opensIn={boardStage}
+      menu={<ShareButton sheet={sheet.text} />}
+    >
+      {title}
+      <span className="save-status">
+        The interview is over, so changes here are not saved.
+        {hasNewFigures && " The load is that of the twist."}
+      </span>
+      <Button size="small" onClick={() => setBoardStage(undefined)}>
+        Back to the report
+      </Button>
+    </WhiteboardView>
+  );
+  const report = (
     <div className="page designs-page">
       {title}
       <PageHeader isCompact title={`Your mock interview: ${page.system.title}`}>
-        <Button onClick={() => setOnBoard(true)}>See your design under load</Button>
-        <ReviewRequestButton system={system} sheet={handedIn} round={id} />
+        <Button onClick={() => setBoardStage("review")}>See your design under load</Button>
+        {hasModel ? (
+          <ReportButton
+            page={twisted}
+            onOpen={() => setBoardStage("defend")}
+            fallback={copyButton}
+          />
+        ) : (
+          copyButton
+        )}
         <ButtonLink href={ADDRESS.ourDesign(system)}>See our answer</ButtonLink>
         <ButtonLink href={ADDRESS.today}>Back to Today</ButtonLink>
       </PageHeader>
@@ -100,6 +116,11 @@ export function EndedRound({
       {friendResult !== null && friendOpinion}
       {state === "recorded" && <p className="soft">{OUTCOMES[state]}</p>}
     </div>
+  );
+  return (
+    <WithOpinion system={system} sheet={sheet.text} round={id}>
+      {board ?? report}
+    </WithOpinion>
   );
 }
 

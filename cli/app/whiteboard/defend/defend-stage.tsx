@@ -1,22 +1,22 @@
 import { type ReactElement, use, useState } from "react";
 import { Button, buttonClass } from "../../../ui/parts/button.tsx";
 import { takeFocus } from "../../controls/take-focus.ts";
-import { plainArrows } from "../board/arrow-look.ts";
-import { plainBox } from "../board/box-look.ts";
 import { EditableCanvas } from "../draw/editable-canvas.tsx";
 import { withCode } from "../findings/findings.tsx";
 import { ColumnFrame, PALETTE_PX } from "../frame/column-frame.tsx";
-import { CompareAddress, ReviewButton } from "../state/page.ts";
+import { ReviewAction } from "../frame/review-action.tsx";
+import { CompareAddress, OpinionSlots } from "../state/page.ts";
 import { useDispatch } from "../state/use-ui.ts";
 import { useWhiteboard } from "../state/whiteboard.ts";
 import { FIRST_QUESTIONS, FollowUpList, useFollowUps } from "./follow-up-list.tsx";
+import { lineLooks } from "./line-looks.ts";
 
 /** Follow-up questions, answered aloud with the board in view. kata does not listen, and stores nothing. */
 export function DefendStage(): ReactElement {
   const whiteboard = useWhiteboard();
   const dispatch = useDispatch();
   const compareAddress = use(CompareAddress);
-  const reviewButton = use(ReviewButton);
+  const opinion = use(OpinionSlots);
   const all = useFollowUps();
   const at = whiteboard.ui.followUp ?? 0;
   const [count, setCount] = useState(Math.max(FIRST_QUESTIONS, at));
@@ -24,16 +24,23 @@ export function DefendStage(): ReactElement {
   const questions = all.slice(0, count);
   const question = questions[at];
   const isAnswered = answered === at;
+  const open = whiteboard.ui.followUp === undefined && opinion?.tray ? opinion : undefined;
 
   const column = (
     <>
+      {opinion?.list}
       <header className="challenges-header">
         <h2>An interviewer asks</h2>
+        {open && (
+          <Button variant="link" onClick={() => dispatch.showFollowUp(0)}>
+            Show questions
+          </Button>
+        )}
       </header>
-      <FollowUpList questions={questions} current={at} />
+      {!open && <FollowUpList questions={questions} current={at} />}
     </>
   );
-  const tray = question ? (
+  const aloud = question ? (
     <div className="defense" aria-live="polite">
       <h3>{withCode(question.ask)}</h3>
       {isAnswered ? (
@@ -65,22 +72,28 @@ export function DefendStage(): ReactElement {
             Compare with ours
           </a>
         )}
-        {reviewButton}
+        <ReviewAction />
         {count < all.length && (
           <Button onClick={() => setCount(count + FIRST_QUESTIONS)}>Ask me more</Button>
         )}
       </footer>
     </div>
   );
-  const boxes = whiteboard.board.boxes.map((box) => plainBox(whiteboard, box));
+  const typed = opinion && question && (
+    <opinion.Question
+      key={question.ask}
+      question={question}
+      onNext={() => dispatch.showFollowUp(at + 1)}
+    />
+  );
   return (
-    <ColumnFrame label="Questions" column={column} trayLabel="Answer aloud" tray={tray}>
-      <EditableCanvas
-        boxes={boxes}
-        arrows={plainArrows(whiteboard)}
-        bottomPx={PALETTE_PX}
-        isCompact
-      />
+    <ColumnFrame
+      label="Questions"
+      column={column}
+      trayLabel={opinion ? "Answer" : "Answer aloud"}
+      tray={open?.tray ?? typed ?? aloud}
+    >
+      <EditableCanvas {...lineLooks(whiteboard, open?.line)} bottomPx={PALETTE_PX} isCompact />
     </ColumnFrame>
   );
 }

@@ -7,7 +7,8 @@ import {
 } from "../../../../graders/designs/index.ts";
 import { Button, buttonClass } from "../../../ui/parts/button.tsx";
 import { Icon } from "../../controls/icon.tsx";
-import { CompareAddress, ReviewButton } from "../state/page.ts";
+import { ReviewAction } from "../frame/review-action.tsx";
+import { CompareAddress } from "../state/page.ts";
 import { useDispatch } from "../state/use-ui.ts";
 import { useWhiteboard } from "../state/whiteboard.ts";
 import { SheetResult } from "./sheet-result.tsx";
@@ -96,7 +97,7 @@ export function ResultActions({ next, onOpen, children }: Props): ReactElement {
             Compare with ours
           </a>
         )}
-        {use(ReviewButton)}
+        <ReviewAction />
       </div>
       {isScoreShown && (
         <div ref={focus} tabIndex={-1}>

@@ -1,5 +1,7 @@
-import { createContext, type ReactNode, use } from "react";
+import { type ComponentType, createContext, type ReactNode, use } from "react";
+import type { DefenseQuestion } from "../../../../graders/rounds/index.ts";
 import type { PageData } from "../../../ui/worksheet/page-data.ts";
+import type { DesignLine } from "../../../workspace/api/model/opinion.ts";
 
 export const PageContext = createContext<PageData | undefined>(undefined);
 
@@ -15,3 +17,19 @@ export const CompareAddress = createContext<string | undefined>(undefined);
 
 /** The button that copies a request for review. A page without a workspace has none. */
 export const ReviewButton = createContext<ReactNode>(undefined);
+
+/** What a page adds to Review and Defend while the user's own model is connected. */
+export interface OpinionSlots {
+  /** Takes the place of the `ReviewButton` once the design passes. */
+  readonly button: ReactNode;
+  /** Stands above kata's questions in Defend. */
+  readonly list: ReactNode;
+  /** Fills Defend's tray until the user picks one of kata's questions. */
+  readonly tray: ReactNode;
+  /** The line that this tray is about. */
+  readonly line: DesignLine | undefined;
+  /** The tray for one of kata's questions. */
+  readonly Question: ComponentType<{ question: DefenseQuestion; onNext: () => void }>;
+}
+
+export const OpinionSlots = createContext<OpinionSlots | undefined>(undefined);

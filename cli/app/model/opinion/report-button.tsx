@@ -1,0 +1,27 @@
+import { type ReactNode, useMemo } from "react";
+import { Button } from "../../../ui/parts/button.tsx";
+import type { PageData } from "../../../ui/worksheet/page-data.ts";
+import { runSheet } from "../../whiteboard/state/run-sheet.ts";
+import { useOpinion } from "./use-opinion.ts";
+
+interface Props {
+  readonly page: PageData;
+  /** Shows the board in Defend. */
+  readonly onOpen: () => void;
+  /** For a design that does not pass. */
+  readonly fallback: ReactNode;
+}
+
+/** The way from a round's report to the second opinion. */
+export function ReportButton({ page: { system, changed }, onOpen, fallback }: Props): ReactNode {
+  const { subject, open } = useOpinion();
+  const isPassed = useMemo(
+    () => runSheet(system, subject.sheet, { set: changed ?? {} }).report.reached,
+    [system, subject.sheet, changed],
+  );
+  const show = (): void => {
+    open();
+    onOpen();
+  };
+  return isPassed ? <Button onClick={show}>Second opinion</Button> : fallback;
+}

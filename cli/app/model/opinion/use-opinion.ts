@@ -1,0 +1,67 @@
+import { createContext, use, useState } from "react";
+import { writePositions } from "../../../../graders/designs/index.ts";
+import type { ReviewSubject } from "../../../workspace/api/designs.ts";
+import type { Concern } from "../../../workspace/api/model/opinion.ts";
+import { type ModelCall, useModelCall } from "../use-model-call.ts";
+import { useKept } from "./use-kept.ts";
+
+/** The second opinion on the design of one page. */
+export interface Opinion {
+  readonly subject: ReviewSubject;
+  /** What each request sends, in words that follow "Your". */
+  readonly sent: string;
+  /** Identifies the problem and the round. */
+  readonly key: string;
+  /** The sheet without the places of its boxes, since moving a box changes no design. */
+  readonly design: string;
+  /** Undefined until the model has answered. */
+  readonly concerns: readonly Concern[] | undefined;
+  readonly isOutdated: boolean;
+  /** What the user has opened: the offer to ask, or a concern by its index. 0 also stands for "no concern". */
+  readonly opened: "offer" | number | undefined;
+  readonly open: (opened?: "offer" | number) => void;
+  readonly call: ModelCall;
+  readonly ask: () => Promise<void>;
+}
+
+interface Received {
+  readonly design: string;
+  readonly concerns: readonly Concern[];
+}
+
+export const OpinionContext = createContext<Opinion | undefined>(undefined);
+
+export function useOpinion(): Opinion {
+  const opinion = use(OpinionContext);
+  if (opinion === undefined) throw new Error("no OpinionProvider encloses this component");
+  return opinion;
+}
+
+export function useOpinionState(subject: ReviewSubject): Opinion {
+  const key = [subject.system, subject.round].join("\n");
+  const design = writePositions(subject.sheet, new Map());
+  const [received, keep] = useKept<Received | undefined>(key, undefined);
+  const [opened, setOpened] = useState<Opinion["opened"]>();
+  const call = useModelCall();
+  const isOutdated = received !== undefined && received.design !== design;
+
+  async function ask(): Promise<void> {
+    const concerns = await call.start((model, options) => model.secondOpinion(subject, options));
+    if (concerns === undefined) return;
+    keep(() => ({ design, concerns }));
+    setOpened(0);
+  }
+
+  return {
+    subject,
+    sent: subject.round === undefined ? "design and task" : "design, task and interview",
+    key,
+    design,
+    concerns: received?.concerns,
+    isOutdated,
+    opened,
+    open: (wanted = received === undefined || isOutdated ? "offer" : 0) => setOpened(wanted),
+    call,
+    ask,
+  };
+}
