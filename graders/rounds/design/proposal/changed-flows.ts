@@ -1,5 +1,5 @@
 import { diffArrays } from "diff";
-import { type Diagram, readBoard } from "../../../designs/sheet/edit/read-board.ts";
+import { readBoard } from "../../../designs/sheet/edit/read-board.ts";
 import type { System } from "../../../designs/task/system.ts";
 import { type ReadStep, readSteps } from "../assisted/readable-steps.ts";
 import type { DrawnChanges } from "./draw-changes.ts";
@@ -29,48 +29,52 @@ export function changedFlows(
     const { id, name, isJob } = diagram;
     const old = readBoard(drawn.renamed).diagrams.find((it) => it.id === id);
     const lines = drawn.paths.get(id) ?? drawn.paths.get(name) ?? [];
-    const side = (
-      sheet: string,
-      it: Diagram | undefined,
-      state: "added" | "removed",
-    ): ChangedStep[] => withSources(it ? readSteps(system, sheet, it) : [], state, lines, changes);
-    const was = side(drawn.renamed, old, "removed");
-    const now = side(drawn.sheet, diagram, "added").map((step) =>
+    const was = old === undefined ? [] : readSteps(system, drawn.renamed, old);
+    const now = readSteps(system, drawn.sheet, diagram).map((step) =>
       was.some(({ comment }) => comment === step.comment) ? { ...step, comment: "" } : step,
     );
-    const steps = diffOf(was, now);
-    if (steps.every(({ state }) => state === "kept")) continue;
+    const diff = diffOf(sideOf(was, "removed", lines), sideOf(now, "added", lines));
+    if (diff.every(({ state }) => state === "kept")) continue;
+    // A step whose own line stays can change with its block, or with a box of its request.
+    const causeOf = (step: ReadStep): Change | undefined =>
+      lines.find((it) => it.change !== undefined)?.change ??
+      changeOfBox(changes, [step]) ??
+      changeOfBox(changes, diff);
+    const steps = diff.map((step) => ({
+      ...step,
+      change: step.state === "kept" ? undefined : (step.change ?? causeOf(step)),
+    }));
     const title = system.design?.requests[id]?.label ?? name;
     flows.push({ id, title, isJob, isNew: was.length === 0, steps });
   }
   return flows;
 }
 
-/** A step whose own line stays can change with its block or its box. */
-function withSources(
+/** The old or the new steps, each with the change that has edited its own line. */
+function sideOf(
   steps: readonly ReadStep[],
   state: "added" | "removed",
   lines: readonly EditedLine<Change>[],
-  changes: readonly Change[],
 ): ChangedStep[] {
   const own = lines.filter((it) => [state, "kept"].includes(it.state) && STEP_LINE.test(it.text));
-  return steps.map((step, at) => {
-    const change =
-      (own.length === steps.length ? own[at]?.change : undefined) ??
-      lines.find((it) => it.change !== undefined)?.change ??
-      changes.find(({ edits }) =>
-        edits.boxes?.some(({ name }) => [step.from, step.to].includes(name)),
-      );
-    return { ...step, state, number: at + 1, change };
-  });
+  const isAligned = own.length === steps.length;
+  return steps.map((step, at) => ({
+    ...step,
+    state,
+    number: at + 1,
+    change: isAligned ? own[at]?.change : undefined,
+  }));
+}
+
+function changeOfBox(changes: readonly Change[], steps: readonly ReadStep[]): Change | undefined {
+  const ends = new Set(steps.flatMap(({ from, to }) => [from, to]));
+  return changes.find(({ edits }) => edits.boxes?.some(({ name }) => ends.has(name)));
 }
 
 function diffOf(was: ChangedStep[], now: ChangedStep[]): ChangedStep[] {
   const comparator = (a: ReadStep, b: ReadStep): boolean =>
     a.from === b.from && a.to === b.to && a.sentence === b.sentence;
   return diffArrays(was, now, { comparator }).flatMap(({ added, removed, value }) =>
-    added || removed
-      ? value
-      : value.map((it) => ({ ...it, state: "kept" as const, change: undefined })),
+    added || removed ? value : value.map((it) => ({ ...it, state: "kept" as const })),
   );
 }
