@@ -53,6 +53,7 @@ export class LiveRound {
   #wake = (): void => {};
   #onFollow = (): void => {};
   #isStopped = false;
+  #isPausedForModel = false;
 
   /** Replays what has happened so far. @param keep receives the whole log after each new event */
   constructor(
@@ -81,7 +82,8 @@ export class LiveRound {
   /** The ID of the challenge, or other entry of Review, that the candidate is to answer on the board. */
   get posedEntry(): string | undefined {
     const { open, isDone, isPaused, isAssisted } = this.session;
-    if (open?.probe.entry === undefined || isDone || isPaused || isAssisted) return undefined;
+    const isHidden = isPaused && !this.#isPausedForModel;
+    if (open?.probe.entry === undefined || isDone || isHidden || isAssisted) return undefined;
     return this.floor.awaited.kind === "sheet" ? open.probe.entry : undefined;
   }
 
@@ -154,6 +156,12 @@ export class LiveRound {
     this.#wake();
   }
 
+  /** Unlike the candidate's own pause, this leaves the posed challenge on the board. */
+  pauseForModel(): void {
+    this.#isPausedForModel = true;
+    this.send({ kind: "pause" });
+  }
+
   setSheet(text: string): void {
     // Each edit in a challenge is an answer, and the first answer counts, so none may be skipped.
     const isAnswer = this.posedEntry !== undefined;
@@ -192,6 +200,7 @@ export class LiveRound {
   #hear(event: SessionEvent): void {
     const { session, turns } = this;
     const { isAssisted } = session;
+    if (event.kind === "continued") this.#isPausedForModel = false;
     const said = event.kind === "question" && !isAssisted ? event.text : candidateText(event);
     if (said !== "") {
       turns.push({ tone: "candidate", label: "", text: said });

@@ -14,6 +14,7 @@ import { SaveStatus } from "../../../controls/save-status.tsx";
 import { useSyncedFile } from "../../../data/use-synced-file.ts";
 import { useAction } from "../../../data/use-workspace.ts";
 import { epochMs, useEpoch } from "../../../friend/use-epoch.ts";
+import { FriendPause } from "../../../whiteboard/interview/round-pause.ts";
 import { WithheldSections } from "../../../whiteboard/interview/withheld-sections.ts";
 import { WhiteboardView } from "../../../whiteboard/whiteboard-view.tsx";
 import { ReportPending } from "../report-pending.tsx";
@@ -56,6 +57,8 @@ export function FriendRound({ round }: { readonly round: StoredRound }): ReactEl
       </Invitation>
     );
   const isEnding = !log.isError && log.variables?.some(({ kind }) => kind === "done") === true;
+  const { isPaused } = session;
+  const toggle = (): void => log.mutate([{ kind: isPaused ? "continued" : "paused" }]);
   const panel = (
     <FriendPanel
       session={session}
@@ -68,15 +71,18 @@ export function FriendRound({ round }: { readonly round: StoredRound }): ReactEl
   );
   return (
     <WithheldSections value={isHandingIn ? [] : WITHHELD}>
-      <WhiteboardView page={twisted} sheet={sheet} roundPanel={panel}>
-        <title>{`Interview with a friend: ${page.system.title} · kata`}</title>
-        <FriendClock session={session} />
-        <SaveStatus file={file} />
-        <Floating>
-          {isEnding && <ReportPending />}
-          <ErrorNotice error={log.error} />
-        </Floating>
-      </WhiteboardView>
+      <FriendPause value={{ isPaused, toggle }}>
+        {" "}
+        <WhiteboardView page={twisted} sheet={sheet} roundPanel={panel}>
+          <title>{`Interview with a friend: ${page.system.title} · kata`}</title>
+          <FriendClock session={session} />
+          <SaveStatus file={file} />
+          <Floating>
+            {isEnding && <ReportPending />}
+            <ErrorNotice error={log.error} />
+          </Floating>
+        </WhiteboardView>
+      </FriendPause>
     </WithheldSections>
   );
 }
