@@ -35,6 +35,7 @@ export function BoxFace({ look, button, renderRow, className, children }: Props)
     hasRows && "has-rows",
     look.isDimmed && "dimmed",
     look.isNew && "new",
+    look.isRemoved && "removed",
     className,
   );
   const heading = (
@@ -61,6 +62,7 @@ export function BoxFace({ look, button, renderRow, className, children }: Props)
           {MARKS[mark].sign}
         </span>
       )}
+      {look.letters && <b className="letter">{look.letters}</b>}
       {children}
     </>
   );
@@ -75,7 +77,7 @@ export function BoxFace({ look, button, renderRow, className, children }: Props)
           className="box-front"
           data-box={name}
           title={name}
-          aria-description={look.isNew ? "new" : undefined}
+          aria-description={look.isNew ? "new" : look.isRemoved ? "removed" : undefined}
           {...button}
         >
           {heading}

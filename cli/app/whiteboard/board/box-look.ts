@@ -28,6 +28,10 @@ export type BoxLook = Pick<BoxContents, "name" | "kind" | "isCompact"> & {
   readonly isSelected?: boolean | undefined;
   /** Whether a model, or a change that has not run yet, has just added it. */
   readonly isNew?: boolean | undefined;
+  /** Whether a proposed change removes it. */
+  readonly isRemoved?: boolean | undefined;
+  /** The letters of the proposed changes to it. */
+  readonly letters?: string | undefined;
   readonly halo?: Tone | undefined;
   readonly isDimmed?: boolean | undefined;
   /** A second outline behind the first, for two machines that race. */

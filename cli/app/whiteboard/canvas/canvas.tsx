@@ -8,7 +8,7 @@ import {
   useRef,
   useState,
 } from "react";
-import { type Point, setNote } from "../../../../graders/designs/index.ts";
+import { type Point, type Positions, setNote } from "../../../../graders/designs/index.ts";
 import { useStableCallback } from "../../controls/use-stable-callback.ts";
 import type { ArrowLook } from "../board/arrow-look.ts";
 import type { BoxLook } from "../board/box-look.ts";
@@ -52,6 +52,8 @@ export interface CanvasProps {
   readonly bottomPx?: number;
   /** Whether the canvas shares the page with other panels. Its view then follows the boxes closely. */
   readonly isCompact?: boolean;
+  /** Replaces the places in the sheet. Nothing can be dragged then. */
+  readonly fixedPositions?: Positions;
   /** What floats above the canvas. */
   readonly children?: ReactNode;
 }
@@ -59,7 +61,7 @@ export interface CanvasProps {
 /** The boxes and arrows of the sheet, as a stage wants them to look. Boxes and notes can be moved in every stage. */
 export function Canvas(props: CanvasProps): ReactElement {
   const { renderRow, gestures, focus, bottomPx = DOCK_PX, children } = props;
-  const { isCompact = false } = props;
+  const { isCompact = false, fixedPositions } = props;
   const { sheet, board } = useWhiteboard();
   const added = use(NewParts);
   const boxes = props.boxes.map((box) =>
@@ -69,7 +71,10 @@ export function Canvas(props: CanvasProps): ReactElement {
     added.arrows.some((it) => isSameLink(it, arrow)) ? { ...arrow, isNew: true } : arrow,
   );
   const frame = useRef<HTMLDivElement>(null);
-  const { positions, isTidy } = useLayout();
+  const layout = useLayout();
+  const { positions, isTidy } = fixedPositions
+    ? { positions: fixedPositions, isTidy: true }
+    : layout;
   const [dragged, setDragged] = useState<readonly [string, Point]>();
   const [draggedNote, setDraggedNote] = useState<readonly [number, Point]>();
   const { notes } = board.sketch;
@@ -141,7 +146,11 @@ export function Canvas(props: CanvasProps): ReactElement {
     <div ref={frame} className="canvas" tabIndex={-1} {...frameProps}>
       <RowRenderer value={renderRow}>
         <ReactFlow
-          aria-label="Board. Enter picks a box, the arrow keys move it, and Delete removes it."
+          aria-label={
+            fixedPositions
+              ? "Board"
+              : "Board. Enter picks a box, the arrow keys move it, and Delete removes it."
+          }
           nodes={nodes}
           edges={edges}
           nodeTypes={NODE_TYPES}
@@ -151,6 +160,7 @@ export function Canvas(props: CanvasProps): ReactElement {
           edgesFocusable={false}
           elementsSelectable={false}
           nodesConnectable={gestures !== undefined}
+          nodesDraggable={fixedPositions === undefined}
           disableKeyboardA11y
           deleteKeyCode={null}
           panActivationKeyCode={null}
