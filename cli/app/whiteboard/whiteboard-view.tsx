@@ -7,6 +7,7 @@ import { useShortcuts } from "./actions/use-shortcuts.ts";
 import { type KeptView, KeptViewContext } from "./canvas/kept-view.ts";
 import { HasLessons } from "./findings/lesson-link.tsx";
 import { NextSlot } from "./frame/next-button.tsx";
+import { SayItSlot } from "./frame/say-it-slot.tsx";
 import { SidePanel } from "./shell/side-panel.tsx";
 import { TopBar } from "./shell/top-bar.tsx";
 import { Guide } from "./guide/guide.tsx";
@@ -92,6 +93,7 @@ export function WhiteboardView(props: Props): ReactElement {
           <Guide text={sheet.text} onSubmit={props.onSubmit} />
         )}
         <SheetView isShown={!isOnBoard} />
+        <SayItSlot />
       </div>
       <SidePanel>{roundPanel}</SidePanel>
       {live && views && <views.Column {...round} live={live} />}

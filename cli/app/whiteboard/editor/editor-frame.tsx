@@ -4,6 +4,7 @@ import type { BoxLook } from "../board/box-look.ts";
 import type { CanvasProps } from "../canvas/canvas.tsx";
 import { EditableCanvas } from "../draw/editable-canvas.tsx";
 import { ColumnFrame, PALETTE_PX } from "../frame/column-frame.tsx";
+import { useShownDiagram } from "../state/shown-diagram.ts";
 import { useWhiteboard, type Whiteboard, WhiteboardContext } from "../state/whiteboard.ts";
 import type { StepMark } from "../steps/step-list.tsx";
 import { editorLooks } from "./editor-looks.ts";
@@ -28,6 +29,7 @@ export function EditorFrame(props: Props): ReactElement {
   const edited = useMemo(() => asEdited(graded), [graded]);
   const { editor } = graded.ui;
   const diagram = editor && listedDiagram(edited, editor, request);
+  useShownDiagram(diagram?.id ?? request);
   const tray = editor && diagram && (
     <WhiteboardContext value={edited}>
       <EditorTray before={graded} diagram={diagram} focus={editor.focus} marks={marks} />

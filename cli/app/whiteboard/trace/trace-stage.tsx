@@ -7,6 +7,7 @@ import { Canvas } from "../canvas/canvas.tsx";
 import { EditorFrame } from "../editor/editor-frame.tsx";
 import { NextButton } from "../frame/next-button.tsx";
 import { RoundContext } from "../interview/use-round.ts";
+import { useShownDiagram } from "../state/shown-diagram.ts";
 import { useDispatch } from "../state/use-ui.ts";
 import { useWhiteboard } from "../state/whiteboard.ts";
 import { dialectOf } from "../text/dialect.ts";
@@ -44,6 +45,7 @@ function Tracing({ diagram }: { readonly diagram: Diagram }): ReactElement {
   const dispatch = useDispatch();
   const steps = listSteps(board, diagram, dialectOf(subject?.task), ui.chosenCallers);
   const [openPanel, setPanel] = useState<Panel>();
+  useShownDiagram(diagram.id);
   const ownTracer = useTracer(diagram);
   const click = (clicked: Click): void => {
     setPanel(undefined);

@@ -4,6 +4,7 @@ import { judgeLevel } from "../../../../../graders/designs/index.ts";
 import { useShortcuts } from "../../../whiteboard/actions/use-shortcuts.ts";
 import { type KeptView, KeptViewContext } from "../../../whiteboard/canvas/kept-view.ts";
 import { EditorFrame } from "../../../whiteboard/editor/editor-frame.tsx";
+import { SayItSlot } from "../../../whiteboard/frame/say-it-slot.tsx";
 import { RequestSteps } from "../../../whiteboard/review/request-steps.tsx";
 import { PageContext } from "../../../whiteboard/state/page.ts";
 import { INITIAL_UI } from "../../../whiteboard/state/ui-state.ts";
@@ -107,6 +108,7 @@ function LevelBoard(props: LevelProps): ReactElement {
           request={steps.diagram?.id}
           marks={steps.marks}
         />
+        <SayItSlot />
       </div>
     </div>
   );

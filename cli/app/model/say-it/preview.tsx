@@ -1,0 +1,143 @@
+import { type ReactElement, useMemo, useState } from "react";
+import { proposalOf, type Translated } from "../../../../graders/rounds/index.ts";
+import { Banner } from "../../../ui/parts/banner.tsx";
+import { Button } from "../../../ui/parts/button.tsx";
+import { takeFocus } from "../../controls/take-focus.ts";
+import { useWindowEvent } from "../../controls/use-window-event.ts";
+import { ColumnFrame } from "../../whiteboard/frame/column-frame.tsx";
+import { useDispatch } from "../../whiteboard/state/use-ui.ts";
+import { useWhiteboard } from "../../whiteboard/state/whiteboard.ts";
+import { ModelNotice } from "../model-notice.tsx";
+import { changesText } from "./changes-text.ts";
+import { ChangesTray } from "./changes-tray.tsx";
+import { Gaps } from "./gaps.tsx";
+import { MarkedWords } from "./marked-words.tsx";
+import { isSameDesign, placedSheet } from "./placed-sheet.ts";
+import { ProposedBoard } from "./proposed-board.tsx";
+
+interface Props {
+  readonly translated: Translated;
+  readonly onAccepted: () => void;
+  readonly onAskAgain: () => Promise<void>;
+  /** Goes back to the field. */
+  readonly onEdit: () => void;
+  readonly onClose: () => void;
+}
+
+/** What the model proposes, in place of the stage. As an open dialog, it turns the board's shortcuts off. */
+export function Preview(props: Props): ReactElement {
+  const { onAccepted, onAskAgain, onEdit, onClose } = props;
+  const { editedSheet, ui } = useWhiteboard();
+  const dispatch = useDispatch();
+  const [leftOut, setLeftOut] = useState<readonly string[]>([]);
+  const isCurrent = isSameDesign(props.translated.sheet, editedSheet.text);
+  const before = isCurrent ? editedSheet.text : props.translated.sheet;
+  const translated = useMemo(
+    () => ({ ...props.translated, sheet: before }),
+    [props.translated, before],
+  );
+  const proposal = useMemo(() => proposalOf(translated, leftOut), [translated, leftOut]);
+  const after = useMemo(() => placedSheet(before, proposal.sheet), [before, proposal]);
+  const { changes } = proposal;
+  const count = changes.filter(({ isLeftOut }) => !isLeftOut).length;
+  // The interviewer also switches stages, which must not close the preview.
+  useWindowEvent("click", ({ target }) => {
+    if (target instanceof Element && target.closest(".stage-switch button")) onClose();
+  });
+
+  const toggle = (letter: string): void =>
+    setLeftOut((old) =>
+      old.includes(letter) ? old.filter((it) => it !== letter) : [...old, letter],
+    );
+  const accept = (): void => {
+    let isApplied = false;
+    // An edit may have arrived since the last render.
+    editedSheet.edit((text) => {
+      isApplied = text === before;
+      return isApplied ? after : text;
+    });
+    if (!isApplied) return;
+    dispatch.closeEditor();
+    if (ui.stage === "scope" && !ui.isRunLocked) dispatch.showStage("draw");
+    onAccepted();
+  };
+
+  const column = (
+    <>
+      <header>
+        <h2>Say it</h2>
+        <Button variant="link" onClick={onEdit}>
+          Edit and ask again
+        </Button>
+      </header>
+      <MarkedWords
+        words={translated.words}
+        proposal={proposal}
+        leftOut={leftOut}
+        onToggle={toggle}
+      />
+      <h3 ref={takeFocus} tabIndex={-1}>
+        {changes.length > 0
+          ? `Your model proposes ${changesText(changes.length)}`
+          : "Your model proposes no change"}
+      </h3>
+      <p className="soft">
+        {changes.length > 0
+          ? "Changes are purple, and × leaves one out. Nothing changes until you accept."
+          : "Name a box and what it does, such as “The service reads the cache first”. Or change the board by hand."}
+      </p>
+      {/* In a mock interview, kata's questions are the interviewer's to ask. */}
+      <Gaps
+        words={translated.words}
+        unused={proposal.unused}
+        blanks={ui.isRunLocked ? [] : proposal.blanks}
+      />
+    </>
+  );
+  const footer = (
+    <>
+      {!isCurrent && (
+        <Banner tone="warn" role="alert">
+          <p>Your design has changed since you asked, so these changes may no longer fit.</p>
+        </Banner>
+      )}
+      <div className="proposal-buttons">
+        {!isCurrent && (
+          <Button variant="primary" onClick={() => void onAskAgain()}>
+            Ask again
+          </Button>
+        )}
+        {isCurrent && changes.length === 0 && (
+          <Button variant="primary" onClick={onEdit}>
+            Edit your words
+          </Button>
+        )}
+        {isCurrent && changes.length > 0 && (
+          <Button variant="primary" disabled={count === 0} onClick={accept}>
+            Accept {changesText(count)}
+          </Button>
+        )}
+        <Button onClick={onEdit}>Discard</Button>
+      </div>
+      <ModelNotice sends="Your words and design" />
+    </>
+  );
+  return (
+    <dialog
+      open
+      className="proposal"
+      aria-label="Proposed changes"
+      onKeyDown={({ key }) => key === "Escape" && onEdit()}
+    >
+      <ColumnFrame
+        label="Your words"
+        column={column}
+        footer={footer}
+        trayLabel="Changes"
+        tray={count > 0 && <ChangesTray proposal={proposal} />}
+      >
+        <ProposedBoard translated={translated} proposal={proposal} sheet={after} />
+      </ColumnFrame>
+    </dialog>
+  );
+}

@@ -1,0 +1,64 @@
+import { type KeyboardEvent, type ReactElement, type Ref, useState } from "react";
+import { Button } from "../../../ui/parts/button.tsx";
+import { ModelNotice } from "../model-notice.tsx";
+import { ModelWait } from "../model-wait.tsx";
+import type { ModelCall } from "../use-model-call.ts";
+
+interface Props {
+  readonly ref: Ref<HTMLTextAreaElement>;
+  readonly words: string;
+  readonly onWords: (words: string) => void;
+  readonly call: ModelCall;
+  readonly onAsk: () => Promise<void>;
+}
+
+/** One line below the board, which grows while the user types in it. */
+export function WordsField({ ref, words, onWords, call, onAsk }: Props): ReactElement {
+  const isWaiting = call.progress !== undefined;
+  const isBlank = words.trim() === "";
+  // An error covers part of the board, so it goes once the user leaves the field for the board.
+  const [seenError, setSeenError] = useState<Error | null>(null);
+  const error = call.error === seenError ? null : call.error;
+  const ask = (): void => {
+    if (!isBlank && !isWaiting) void onAsk();
+  };
+  const onKeyDown = (event: KeyboardEvent<HTMLTextAreaElement>): void => {
+    // Save is the only shortcut of the page that applies here.
+    if (!event.ctrlKey && !event.metaKey) event.stopPropagation();
+    if (event.key === "Escape") event.currentTarget.blur();
+    if (event.key !== "Enter" || event.shiftKey) return;
+    event.preventDefault();
+    ask();
+  };
+  return (
+    <section className="say-it-field floats" aria-label="Say it">
+      {/* Safari gives a clicked link no focus, so the notice would fold away before the click. */}
+      <div className="say-it-notice" onMouseDown={(event) => event.preventDefault()}>
+        <ModelNotice sends="Your words and design" />
+      </div>
+      <label>
+        <b>Say it</b>
+        <span className="say-it-text" data-text={words}>
+          <textarea
+            ref={ref}
+            rows={1}
+            placeholder="Describe a change, or paste notes"
+            value={words}
+            readOnly={isWaiting}
+            onChange={({ target }) => onWords(target.value)}
+            onKeyDown={onKeyDown}
+            onBlur={() => document.hasFocus() && setSeenError(call.error)}
+          />
+        </span>
+      </label>
+      {!isBlank && !isWaiting && (
+        <Button variant="tinted" size="small" aria-keyshortcuts="Enter" onClick={ask}>
+          Preview
+        </Button>
+      )}
+      <div className="say-it-wait">
+        <ModelWait call={{ ...call, error }}>Your model is reading</ModelWait>
+      </div>
+    </section>
+  );
+}
