@@ -58,6 +58,10 @@ test.for<[object, Tool, string]>([
   expect(refusalOf(tool, sent)).toContain(why);
 });
 
+test("broken JSON is refused, even if every argument is optional", () => {
+  expect(() => readArguments(START_ROUND, '{"level": "mi')).toThrow("not a JSON object");
+});
+
 test("any other key is ignored, and the model is told", () => {
   expect(readArguments(START_ROUND, { level: "mid", toolCallId: "c1" })).toEqual({
     input: { level: "mid" },

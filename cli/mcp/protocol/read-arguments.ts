@@ -2,7 +2,7 @@ import { z } from "zod";
 import { suggest } from "../../../graders/model/index.ts";
 import { refusal } from "../../../graders/rounds/index.ts";
 import type { Tool } from "../tool.ts";
-import { fitValue, type Shape } from "./fit-value.ts";
+import { fitValue, isRecord, type Shape } from "./fit-value.ts";
 
 /** Keys that a client adds for its own use, such as Gemini CLI's and Cline's. */
 const CLIENT_KEY = /^(wait_for_previous|task_progress|explanation|reason|_.*)$/;
@@ -39,7 +39,10 @@ export function listedSchema({ input }: Pick<Tool, "input">): Shape & Record<str
 export function readArguments(tool: Pick<Tool, "name" | "input">, sent: unknown): Arguments {
   const shape = listedSchema(tool);
   const names = Object.keys(tool.input.shape);
-  const fields = Object.entries(fitValue(sent, shape) as object);
+  const fitted = fitValue(sent, shape);
+  if (!isRecord(fitted))
+    throw refusal(`the arguments of ${tool.name} are not a JSON object`, "Call it again.");
+  const fields = Object.entries(fitted);
   const unknown = fields
     .map(([key]) => key)
     .filter((key) => !names.includes(key) && !CLIENT_KEY.test(key));
