@@ -26,9 +26,11 @@ export async function openApp(
   const faults: string[] = [];
   const loadedPages = new Set<Page>();
   let stop: () => Promise<void>;
+  // The developer's own state folder may hold a connection to a real model.
+  const ownEnv = { XDG_STATE_HOME: awkwardFolder(), ...env };
   const start = (port: string): LiveCli => {
     const line = ["open", "--no-browser", "--port", port, ...args];
-    return new LiveCli(cwd, line, env, "pipes", (cleanUp) => (stop = cleanUp));
+    return new LiveCli(cwd, line, ownEnv, "pipes", (cleanUp) => (stop = cleanUp));
   };
   let cli = start("0");
   atEnd(async () => {

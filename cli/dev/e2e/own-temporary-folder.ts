@@ -9,6 +9,8 @@ export function setup(): () => Promise<void> {
   // Some tests do as another user does.
   chmodSync(folder, 0o1777);
   process.env["TMPDIR"] = folder;
+  // No test may find the developer's connection to a model.
+  process.env["XDG_STATE_HOME"] = join(folder, "state");
   // This takes seconds, during which vitest must still hear from its last worker.
   return () => rm(folder, { recursive: true, force: true, maxRetries: 20 });
 }
