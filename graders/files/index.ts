@@ -19,6 +19,7 @@ export { makeScratchFolder, removeScratchFolder } from "./scratch-folder.ts";
 export { shellWord } from "./shell-word.ts";
 export { readState, removeState, warnIfDamaged, writeState } from "./state-file.ts";
 export { isSystemFile } from "./system-files.ts";
+export { withLock } from "./with-lock.ts";
 export {
   type DesignFiles,
   designTasksDir,

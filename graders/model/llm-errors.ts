@@ -12,6 +12,21 @@ export const LLM_ERRORS = {
     title: "The request to {host} failed: {why}.",
     hint: "{next}",
   },
+  "model-context-full": {
+    exit: EXIT.usage,
+    title: "The request is too long for your model{detail}.",
+    hint: "{next}",
+  },
+  "model-limit-reached": {
+    exit: EXIT.usage,
+    title: "This request would exceed your limit of {limit} tokens a day.",
+    hint: "Raise the limit on the Model page, or go on tomorrow.",
+  },
+  "model-setting-wrong": {
+    exit: EXIT.usage,
+    title: "kata cannot use this {setting}.",
+    hint: "{next}",
+  },
   "model-reply-unusable": {
     exit: EXIT.usage,
     title: "Your model {why}.",

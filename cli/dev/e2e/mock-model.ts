@@ -1,5 +1,8 @@
 import { type ChatCompletionRequest, type FixtureResponse, LLMock } from "@copilotkit/aimock";
+import { createContext } from "../../context.ts";
+import { openConnection } from "../../llm/connection/operations.ts";
 import type { Scripted } from "../../llm/fixtures/scripted-model.ts";
+import { awkwardFolder } from "./run-cli.ts";
 
 export type MockStep =
   Scripted | ((request: ChatCompletionRequest) => Scripted | Promise<Scripted>);
@@ -31,6 +34,13 @@ export async function startMockModel(): Promise<MockModel> {
     will: (...steps) => void script.push(...steps),
     stop: () => server.stop(),
   };
+}
+
+/** The environment of a `kata open` that is connected to the mock: `openApp(cwd, [], await connectedTo(mock))`. */
+export async function connectedTo({ connection }: MockModel): Promise<{ XDG_STATE_HOME: string }> {
+  const env = { XDG_STATE_HOME: awkwardFolder() };
+  await openConnection({ ...createContext(process), env }).operations.connect(connection);
+  return env;
 }
 
 function responseOf(scripted: Scripted): FixtureResponse {

@@ -1,55 +1,114 @@
-import { createAnthropic } from "@ai-sdk/anthropic";
-import { createGoogleGenerativeAI } from "@ai-sdk/google";
-import { createOpenAI } from "@ai-sdk/openai";
-import { createOpenAICompatible } from "@ai-sdk/openai-compatible";
-import { jsonSchema, type LanguageModel, streamText } from "ai";
 import { KataError } from "../../../graders/model/index.ts";
-import type { ConnectedModel } from "../../workspace/api/model/connection.ts";
-import type { Ask, ModelReply } from "./ask.ts";
+import type { ModelProgress } from "../../workspace/api/model/progress.ts";
+import type { CallOptions } from "../../workspace/api/operation.ts";
+import type { ModelReply, ModelRequest } from "./ask.ts";
+import type { Connection } from "./connection.ts";
+import { callOf, modelOf } from "./language-model.ts";
+import { type Fetch, pinnedFetch } from "./pinned-fetch.ts";
+import { cutReply, providerFailure, requestFailure, unreadableReply } from "./request-failure.ts";
+import { type ChatBody, requireWholePrompt } from "./require-whole-prompt.ts";
+import { StreamedReply } from "./streamed-reply.ts";
+import { estimateTokens, type Reserve, type Tokens } from "./tokens.ts";
 
-export interface Connection extends ConnectedModel {
-  readonly key?: string | undefined;
+export interface SendOptions extends CallOptions<ModelProgress> {
+  readonly reserve: Reserve;
+  readonly maxSilenceMs?: number;
 }
 
+/** Sends one request, and counts its tokens. @throws KataError of llm-errors.ts, or the signal's reason */
 export async function sendRequest(
   connection: Connection,
-  ...[{ instructions, messages, tools }, { signal, onUpdate }]: Parameters<Ask>
+  request: ModelRequest,
+  { signal, onUpdate, reserve, maxSilenceMs }: SendOptions,
 ): Promise<ModelReply> {
-  onUpdate?.({ doing: "thinking" });
-  const result = streamText({
-    model: modelOf(connection),
-    system: instructions,
-    messages: [...messages],
-    tools: Object.fromEntries(
-      tools.map(({ name, description, schema }) => [
-        name,
-        { description, inputSchema: jsonSchema(schema) },
-      ]),
-    ),
-    ...(signal && { abortSignal: signal }),
-    maxRetries: 0,
-    onError: () => {},
-  });
-  for await (const part of result.fullStream)
-    if (part.type === "error")
-      throw new KataError("model-failed", {
-        host: new URL(connection.address).host,
-        why: "it answered with an error",
-        next: "Try again.",
-      });
   signal?.throwIfAborted();
-  const calls = await result.toolCalls;
-  return {
-    text: (await result.text).trim(),
-    calls: calls.map((it) => ({ id: it.toolCallId, name: it.toolName, input: it.input })),
-    messages: (await result.response).messages.filter(({ role }) => role === "assistant"),
+  const call = callOf(connection.provider, request);
+  const inputEstimate = estimateTokens([call.prompt, call.tools]);
+  const settle = reserve(inputEstimate);
+  const streamed = new StreamedReply();
+  let isAccepted = false;
+  let sent: unknown;
+  try {
+    onUpdate?.({ doing: "thinking" });
+    const model = modelOf(connection, streamsOnly(connection, maxSilenceMs));
+    const result = await model.doStream({ ...call, ...(signal && { abortSignal: signal }) });
+    isAccepted = true;
+    sent = result.request?.body;
+    for await (const part of result.stream) {
+      if (part.type === "error") throw part.error;
+      if (part.type === "text-start" || part.type === "tool-input-start")
+        onUpdate?.({ doing: "writing" });
+      streamed.add(part);
+    }
+  } catch (error) {
+    signal?.throwIfAborted();
+    throw failureOf(connection, error);
+  } finally {
+    // A provider also charges for a request that was stopped, but not for one that it refused.
+    const isCharged = isAccepted || signal?.aborted === true;
+    const estimated = isCharged ? inputEstimate + estimateTokens(streamed.reply().messages) : 0;
+    settle(reportedTokens(streamed) ?? { estimated });
+  }
+  signal?.throwIfAborted();
+  if (streamed.isFromOllama) {
+    const { inputTokens, outputTokens } = streamed.finish?.usage ?? {};
+    const used = inputTokens?.total ? inputTokens.total + (outputTokens?.total ?? 0) : undefined;
+    await requireWholePrompt(connection, sent as ChatBody, used, signal);
+  }
+  requireFinished(connection, streamed);
+  return streamed.reply();
+}
+
+/** Refuses a web page or a plain JSON answer, which the SDK would read as an empty stream. */
+function streamsOnly(connection: Connection, maxSilenceMs: number | undefined): Fetch {
+  const fetch = pinnedFetch(connection, maxSilenceMs);
+  return async (url, init) => {
+    const response = await fetch(url, init);
+    if (!/html|\/json/.test(response.headers.get("content-type") ?? "")) return response;
+    await response.body?.cancel();
+    throw unreadableReply(connection);
   };
 }
 
-function modelOf({ provider, address, key = "", model }: Connection): LanguageModel {
-  const settings = { baseURL: address, apiKey: key };
-  if (provider === "openai") return createOpenAI(settings)(model);
-  if (provider === "anthropic") return createAnthropic(settings)(model);
-  if (provider === "google") return createGoogleGenerativeAI(settings)(model);
-  return createOpenAICompatible({ ...settings, name: "own", includeUsage: true })(model);
+function reportedTokens({ finish }: StreamedReply): Partial<Tokens> | undefined {
+  if (!finish?.usage.inputTokens.total) return undefined;
+  const { total = 0, cacheRead: cached = 0 } = finish.usage.inputTokens;
+  return { input: total - cached, cached, output: finish.usage.outputTokens.total ?? 0 };
+}
+
+function requireFinished(connection: Connection, { finish }: StreamedReply): void {
+  const { unified, raw } = finish?.finishReason ?? {};
+  // Some compatible servers call a normal end "eos".
+  if (unified === "stop" || unified === "tool-calls" || raw?.startsWith("eos")) return;
+  if (raw === "model_context_window_exceeded") throw providerFailure(connection, { body: raw });
+  if (unified === "length") {
+    const next = "Ask for less at once. For a local model, raise its context length.";
+    throw requestFailure(connection, "the reply was cut at the model's output limit", next);
+  }
+  if (unified === "content-filter")
+    throw requestFailure(connection, "the model refused to answer", "Reword it, and try again.");
+  if (raw === undefined) throw cutReply(connection);
+  throw new KataError("model-reply-unusable", { why: "stopped without a usable answer" });
+}
+
+/** Turns whatever the SDK throws or streams into an error that has neither the key nor the request. */
+function failureOf(connection: Connection, error: unknown): KataError {
+  for (let cause = error; cause instanceof Error; cause = cause.cause)
+    if (cause instanceof KataError) return cause;
+  const { name, message, type, code, statusCode, responseBody } = (error ?? {}) as SdkError;
+  // For Anthropic's first event, the SDK puts its own error into the body of another.
+  if (/AI_(JSONParse|TypeValidation)Error/.test(responseBody ?? name ?? ""))
+    return unreadableReply(connection);
+  if (name === "AI_InvalidResponseDataError") return cutReply(connection);
+  const fields = typeof error === "string" ? { message: error } : { message, type, code };
+  const status = statusCode ?? (typeof code === "number" ? code : undefined);
+  return providerFailure(connection, { status, body: responseBody ?? JSON.stringify(fields) });
+}
+
+/** An error of the SDK, or a provider's error event. */
+interface SdkError extends Partial<Error> {
+  readonly type?: unknown;
+  readonly code?: unknown;
+  readonly statusCode?: number;
+  readonly responseBody?: string;
 }

@@ -1,0 +1,71 @@
+import { createAnthropic } from "@ai-sdk/anthropic";
+import { createGoogleGenerativeAI } from "@ai-sdk/google";
+import { createOpenAI } from "@ai-sdk/openai";
+import { createOpenAICompatible } from "@ai-sdk/openai-compatible";
+import type { LanguageModel } from "ai";
+import type { Provider } from "../../workspace/api/model/connection.ts";
+import type { Message, ModelRequest } from "./ask.ts";
+import type { Connection } from "./connection.ts";
+import type { Fetch } from "./pinned-fetch.ts";
+
+/*
+ * kata calls the SDK's providers directly. Its `streamText` would add what must not happen here:
+ * requests to Vercel's gateway, downloads, retries, and errors and warnings in the terminal.
+ */
+
+type Model = Extract<LanguageModel, { specificationVersion: "v3" }>;
+type Call = Parameters<Model["doStream"]>[0];
+export type StreamResult = Awaited<ReturnType<Model["doStream"]>>;
+
+/** Anthropic requires a maximum. Every Claude model allows this one, and thinking counts toward it. */
+const ANTHROPIC_OUTPUT_TOKENS = 16_000;
+const CACHED = { anthropic: { cacheControl: { type: "ephemeral" } } };
+
+const PROVIDER_SETTINGS: Record<Provider, Partial<Call>> = {
+  // The SDK then also asks for the encrypted reasoning, which the next request sends back.
+  openai: { providerOptions: { openai: { store: false } } },
+  anthropic: { maxOutputTokens: ANTHROPIC_OUTPUT_TOKENS },
+  google: {},
+  // The chunks show whether the server is Ollama.
+  compatible: { includeRawChunks: true },
+};
+
+export function modelOf({ provider, address, key = "", model }: Connection, fetch: Fetch): Model {
+  // For an undefined address or key, the SDK would take one from the environment.
+  const settings = { baseURL: address, apiKey: key, fetch };
+  if (provider === "openai") return createOpenAI(settings).responses(model);
+  if (provider === "anthropic") return createAnthropic(settings)(model);
+  if (provider === "google") return createGoogleGenerativeAI(settings)(model);
+  // The SDK stores a thought signature under this name, but sends back only those under "google".
+  return createOpenAICompatible({ ...settings, name: "google", includeUsage: true })(model);
+}
+
+export function callOf(provider: Provider, { instructions, messages, tools }: ModelRequest): Call {
+  const all: Message[] = [{ role: "system", content: instructions }, ...messages];
+  // Anthropic caches up to each mark: the tools with the instructions, and the conversation so far.
+  const isMarked = (index: number): boolean =>
+    provider === "anthropic" && (index === 0 || index === all.length - 1);
+  return {
+    ...PROVIDER_SETTINGS[provider],
+    prompt: all.map((message, index) => ({
+      ...withParts(message),
+      ...(isMarked(index) && { providerOptions: CACHED }),
+    })),
+    tools: tools.map(({ name, description, schema }) => ({
+      type: "function",
+      name,
+      description,
+      inputSchema: schema,
+      // The Responses API is strict by default, which would make every optional argument required.
+      ...(provider === "openai" && { strict: false }),
+    })),
+  };
+}
+
+/** kata's messages have only text, reasoning, calls and results, whose parts a provider takes as they are. */
+function withParts(message: Message): Call["prompt"][number] {
+  const { role, content } = message;
+  const isPlain = role !== "system" && typeof content === "string";
+  const parts = isPlain ? [{ type: "text", text: content }] : content;
+  return { ...message, content: parts } as Call["prompt"][number];
+}

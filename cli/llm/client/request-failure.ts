@@ -1,0 +1,95 @@
+import { KataError, oneLine, plural } from "../../../graders/model/index.ts";
+import type { Server } from "./connection.ts";
+
+const MAX_QUOTE_CHARS = 300;
+const TRY_AGAIN = "Try again.";
+
+/** An error as a provider reports it: in a response, or within a stream. */
+export interface ProviderError {
+  readonly status?: number | undefined;
+  /** JSON, or any other text. */
+  readonly body: string;
+  /** The header Retry-After. */
+  readonly retryAfter?: string | undefined;
+}
+
+/* Providers share no codes, and give some errors none, so these patterns also match their words. */
+const WRONG_KEY = /API_KEY_INVALID|invalid_api_key|authentication_error/;
+const NO_CREDIT = /insufficient_quota|billing_(error|hard_limit|not_active)|credit balance/i;
+const RATE_LIMIT = /rate_limit|RESOURCE_EXHAUSTED/;
+const TOO_LONG =
+  /context.(length|window|size)|prompt is too long|input token count|request_too_large/i;
+const NO_TOOLS = /not support tool|support tool use|tool.choice. requires|requires --jinja/i;
+const UNKNOWN_MODEL = /model_not_found|not a valid model/i;
+
+/** No error has a cause, since the SDK's errors hold the request and the response. */
+export function requestFailure(server: Server, why: string, next = TRY_AGAIN): KataError {
+  return new KataError("model-failed", { host: new URL(server.address).host, why, next });
+}
+
+export function cutReply(server: Server): KataError {
+  return requestFailure(server, "the reply broke off before its end");
+}
+
+export function unreadableReply(server: Server): KataError {
+  const next = "Check the address on the Model page. It usually ends in /v1.";
+  return requestFailure(server, "the answer is not in the format of this API", next);
+}
+
+/** Says what a provider's error means, and what to do next. */
+export function providerFailure(server: Server, error: ProviderError): KataError {
+  const { status = 0, body } = error;
+  // This error may quote a part of the key, so its text is left out.
+  if (status === 401 || WRONG_KEY.test(body)) {
+    const why = server.key === undefined ? "it needs a key" : "it refused the key";
+    return requestFailure(server, why, "Enter a valid key on the Model page.");
+  }
+  const quote = quoteOf(server, body);
+  const failure = (why: string, next: string): KataError =>
+    requestFailure(server, why, next + quote);
+  if (status === 402 || NO_CREDIT.test(body))
+    return failure("your account has no credit", "Add credit at the provider, and try again.");
+  if (status === 429 || RATE_LIMIT.test(body))
+    return failure("you have reached its rate limit", `Try again ${whenToRetry(error)}.`);
+  if (status === 413 || TOO_LONG.test(body)) {
+    const next = `Raise the context length of a local model, or connect one with a longer context.${quote}`;
+    return new KataError("model-context-full", { next });
+  }
+  if (NO_TOOLS.test(body))
+    return failure("this model cannot call tools", "Choose another on the Model page.");
+  if (status === 404 || UNKNOWN_MODEL.test(body))
+    return failure("it does not know this model or address", "Check both on the Model page.");
+  if (status === 403) return failure("it denied access", "Check that your key may use this model.");
+  if (status >= 400 && status < 500)
+    return failure(`it rejected the request (${status})`, "Try another model.");
+  return failure("it reported an error of its own", `Try again ${whenToRetry(error)}.`);
+}
+
+function whenToRetry({ retryAfter = "", body }: ProviderError): string {
+  if (/^\w{3}, [\w :]{20} GMT$/.test(retryAfter)) return `after ${retryAfter}`;
+  // Google has no such header, and gives the delay in the body.
+  const delay = /"retryDelay":\s*"([\d.]+)s"/.exec(body)?.[1];
+  const seconds = Math.ceil(Number(retryAfter || delay));
+  if (!(seconds > 0)) return "in a minute";
+  if (seconds >= 120) return `in ${Math.ceil(seconds / 60)} minutes`;
+  return `in ${seconds} ${plural(seconds, "second")}`;
+}
+
+/** The provider's own words as a further sentence, without the key. */
+function quoteOf({ key }: Server, body: string): string {
+  const message = oneLine(messageIn(body));
+  const text = key === undefined ? message : message.replaceAll(key, "[key]");
+  if (text === "" || text.startsWith("<")) return "";
+  const cut = text.length > MAX_QUOTE_CHARS ? `${text.slice(0, MAX_QUOTE_CHARS)}…` : text;
+  return ` The provider says: “${cut}”`;
+}
+
+function messageIn(body: string): string {
+  try {
+    const json = JSON.parse(body) as { error?: { message?: unknown }; message?: unknown };
+    const places = [json.error?.message, json.error, json.message];
+    return places.find((it) => typeof it === "string") ?? "";
+  } catch {
+    return body;
+  }
+}

@@ -1,0 +1,289 @@
+import { inspect } from "node:util";
+import { describe, expect, test, vi } from "vitest";
+import { KataError } from "../../../graders/model/index.ts";
+import type { Provider } from "../../workspace/api/model/connection.ts";
+import {
+  byPath,
+  chunk,
+  events,
+  json,
+  type Responder,
+  stubProvider,
+} from "../fixtures/stub-provider.ts";
+import type { Message, ModelRequest } from "./ask.ts";
+import { pinnedFetch } from "./pinned-fetch.ts";
+import { type SendOptions, sendRequest } from "./send-request.ts";
+import type { Tokens } from "./tokens.ts";
+
+const PROVIDERS = ["openai", "anthropic", "google", "compatible"] as const;
+const KEY = "sk-0123456789abcdef";
+const REQUEST: ModelRequest = {
+  instructions: "Be brief.",
+  messages: [{ role: "user", content: "Hello" }],
+  tools: [],
+};
+const UNCOUNTED: SendOptions = { reserve: () => () => {} };
+
+/** The start of a reply in each protocol. */
+const BEGUN: Record<Provider, object[]> = {
+  openai: [
+    { type: "response.output_item.added", output_index: 0, item: { type: "message", id: "m" } },
+    { type: "response.output_text.delta", item_id: "m", delta: "Half" },
+  ],
+  anthropic: [
+    { type: "message_start", message: { usage: { input_tokens: 9 } } },
+    { type: "content_block_start", index: 0, content_block: { type: "text", text: "" } },
+    { type: "content_block_delta", index: 0, delta: { type: "text_delta", text: "Half" } },
+  ],
+  google: [{ candidates: [{ content: { parts: [{ text: "Half" }] } }] }],
+  compatible: [chunk({ content: "Half" })],
+};
+
+/** What the user reads. It also checks that no part of the error has the key. */
+async function failureOf(
+  provider: Provider,
+  respond: Responder,
+  options = UNCOUNTED,
+): Promise<string> {
+  const { address, requests } = await stubProvider(respond);
+  const error: unknown = await sendRequest(
+    { provider, address, model: "m", key: KEY },
+    REQUEST,
+    options,
+  ).catch((it: unknown) => it);
+  if (!(error instanceof KataError)) throw new Error(`This is no KataError: ${inspect(error)}`);
+  expect(inspect(error, { depth: null })).not.toContain(KEY.slice(0, 8));
+  expect(requests).toHaveLength(1);
+  return `${error.message} ${error.hint}`;
+}
+
+const error = (status: number, fields: object, headers = {}) =>
+  json({ error: fields }, status, headers);
+
+test.for<[Provider, string, Responder]>([
+  [
+    "openai",
+    "refused the key",
+    error(401, { message: `Incorrect API key: ${KEY.slice(0, 9)}***` }),
+  ],
+  ["google", "refused the key", error(400, { details: [{ reason: "API_KEY_INVALID" }] })],
+  ["anthropic", "does not know this model", error(404, { type: "not_found_error" })],
+  ["compatible", "does not know this model", error(400, { message: "m is not a valid model ID" })],
+  ["openai", "has no credit", error(429, { code: "insufficient_quota" })],
+  ["anthropic", "has no credit", error(400, { message: "Your credit balance is too low" })],
+  ["compatible", "has no credit", error(402, {})],
+  ["anthropic", "rate limit. Try again in 17 seconds.", error(429, {}, { "retry-after": "17" })],
+  [
+    "google",
+    "rate limit. Try again in 34 seconds.",
+    error(429, {
+      message: "Check your plan and billing details.",
+      details: [{ retryDelay: "33.2s" }],
+    }),
+  ],
+  ["openai", "rate limit. Try again in a minute.", error(429, {})],
+  ["openai", "too long for your model", error(400, { code: "context_length_exceeded" })],
+  ["anthropic", "too long for your model", error(400, { message: "prompt is too long: 9 > 8" })],
+  [
+    "google",
+    "too long for your model",
+    error(400, { message: "The input token count (9) exceeds the maximum" }),
+  ],
+  ["compatible", "too long for your model", error(400, { type: "exceed_context_size_error" })],
+  ["compatible", "cannot call tools", error(400, { message: "m does not support tools" })],
+  ["compatible", "denied access", error(403, {})],
+  [
+    "compatible",
+    "says: “Bad header Bearer [key]”",
+    error(400, { message: `Bad header\nBearer ${KEY}` }),
+  ],
+  ["anthropic", "error of its own", error(529, { type: "overloaded_error" })],
+])("%s's response means: %s", async ([provider, meaning, respond]) => {
+  expect(await failureOf(provider, respond)).toContain(meaning);
+});
+
+const stopped = (reason: string) => [
+  { type: "message_delta", delta: { stop_reason: reason }, usage: { output_tokens: 1 } },
+  { type: "message_stop" },
+];
+const incomplete = (reason: string) => [
+  {
+    type: "response.incomplete",
+    response: { incomplete_details: { reason }, usage: { input_tokens: 9, output_tokens: 1 } },
+  },
+];
+
+test.for<[Provider, string, object[]]>([
+  ["openai", "output limit", incomplete("max_output_tokens")],
+  ["anthropic", "output limit", stopped("max_tokens")],
+  ["google", "output limit", [{ candidates: [{ finishReason: "MAX_TOKENS" }] }]],
+  ["compatible", "output limit", [chunk({}, "length")]],
+  ["openai", "refused to answer", incomplete("content_filter")],
+  ["anthropic", "refused to answer", stopped("refusal")],
+  ["google", "refused to answer", [{ candidates: [{ finishReason: "SAFETY" }] }]],
+  ["compatible", "refused to answer", [chunk({ refusal: "No." }, "stop")]],
+  ["anthropic", "too long for your model", stopped("model_context_window_exceeded")],
+  [
+    "google",
+    "without a usable answer",
+    [{ candidates: [{ finishReason: "MALFORMED_FUNCTION_CALL" }] }],
+  ],
+  [
+    "openai",
+    "has no credit",
+    [
+      {
+        type: "error",
+        sequence_number: 3,
+        error: { type: "insufficient_quota", code: "insufficient_quota", message: "Quota" },
+      },
+    ],
+  ],
+  [
+    "anthropic",
+    "says: “Overloaded [key]”",
+    [{ type: "error", error: { type: "overloaded_error", message: `Overloaded ${KEY}` } }],
+  ],
+  ["compatible", "rate limit", [{ error: { code: 429, message: "Slow down" } }]],
+])("%s's end of a stream means: %s", async ([provider, meaning, end]) => {
+  expect(await failureOf(provider, events([...BEGUN[provider], ...end]))).toContain(meaning);
+});
+
+describe.for(PROVIDERS)("%s", (provider) => {
+  test.for(["end", "drop"] as const)("a stream with no finish is cut: %s", async (after) => {
+    expect(await failureOf(provider, events(BEGUN[provider], after))).toContain("broke off");
+  });
+
+  test("a web page or bad JSON is no reply", async () => {
+    const page: Responder = (it) => it.writeHead(200, { "content-type": "text/html" }).end("<p>Hi");
+    expect(await failureOf(provider, page)).toContain("not in the format");
+    expect(await failureOf(provider, events(["{oops"]))).toContain("not in the format");
+  });
+
+  test("no key and no address is taken from the environment", async () => {
+    const other = await stubProvider(json({}));
+    for (const name of ["OPENAI", "ANTHROPIC", "GOOGLE_GENERATIVE_AI"]) {
+      vi.stubEnv(`${name}_API_KEY`, KEY);
+      vi.stubEnv(`${name}_BASE_URL`, other.address);
+    }
+    const { address, requests } = await stubProvider(error(401, {}));
+    await expect(
+      sendRequest({ provider, address, model: "m" }, REQUEST, UNCOUNTED),
+    ).rejects.toThrow("needs a key");
+    expect(JSON.stringify(requests)).not.toContain(KEY);
+    expect(other.requests).toEqual([]);
+  });
+});
+
+test("silence ends a request, before the first byte and within the stream", async () => {
+  const { address } = await stubProvider(() => {});
+  const options = { ...UNCOUNTED, maxSilenceMs: 100 };
+  await expect(
+    sendRequest({ provider: "compatible", address, model: "m" }, REQUEST, options),
+  ).rejects.toThrow("sent nothing");
+  const stalled = await stubProvider(events(BEGUN.compatible, "stall"));
+  await expect(
+    sendRequest({ provider: "compatible", address: stalled.address, model: "m" }, REQUEST, options),
+  ).rejects.toThrow("sent nothing");
+});
+
+test("a server that hangs up is unreachable", async () => {
+  expect(await failureOf("compatible", (response) => response.destroy())).toMatch(
+    /cannot reach it \(ECONNRESET\).*Start the model's server/,
+  );
+});
+
+test("a provider's text is bounded, also where the key spans the cut", async () => {
+  const message = `${"x".repeat(290)}${KEY}${"y".repeat(5_000)}`;
+  expect((await failureOf("compatible", error(500, { message }))).length).toBeLessThan(500);
+});
+
+test("no request leaves the chosen origin, by a redirect or otherwise", async () => {
+  const other = await stubProvider(json({}));
+  expect(await failureOf("openai", json({}, 307, { location: other.address }))).toContain(
+    "follows no redirect",
+  );
+  const { address } = await stubProvider(json({}));
+  await expect(pinnedFetch({ provider: "openai", address })(other.address)).rejects.toThrow(
+    "another host",
+  );
+  expect(other.requests).toEqual([]);
+});
+
+test("a stopped request rejects with the reason and counts as an estimate, and a refused one counts nothing", async () => {
+  const counted: Partial<Tokens>[] = [];
+  const reserve = () => (used: Partial<Tokens>) => void counted.push(used);
+  const { address } = await stubProvider(events(BEGUN.compatible, "stall"));
+  const stop = new AbortController();
+  const sending = sendRequest({ provider: "compatible", address, model: "m" }, REQUEST, {
+    reserve,
+    signal: stop.signal,
+    onUpdate: ({ doing }) => doing === "writing" && stop.abort("stopped"),
+  });
+  await expect(sending).rejects.toBe("stopped");
+  await failureOf("compatible", error(429, {}), { reserve });
+  expect(counted[0]?.estimated).toBeGreaterThan(10);
+  expect(counted[1]).toEqual({ estimated: 0 });
+});
+
+describe("Ollama, with a context of 4,096 tokens", () => {
+  const CUT = {
+    code: "model-context-full",
+    message: expect.stringContaining("4,096"),
+    hint: expect.stringContaining("OLLAMA_CONTEXT_LENGTH"),
+  };
+  const TOO_LONG = json({ error: "the input length exceeds the context length" }, 400);
+
+  async function ask(sizes: readonly number[], countedTokens: number, uncut: Responder) {
+    const usage = { prompt_tokens: countedTokens, completion_tokens: 4 };
+    const { address, requests } = await stubProvider(
+      byPath({
+        "/v1/chat": events([
+          chunk({ content: "Fine." }, "stop", { system_fingerprint: "fp_ollama", usage }),
+        ]),
+        "/api/ps": json({
+          models: [
+            { name: "other:latest", context_length: 99_999 },
+            { name: "m:latest", context_length: 4_096 },
+          ],
+        }),
+        "/api/chat": uncut,
+      }),
+    );
+    const messages = sizes.map((size): Message => ({ role: "user", content: "a".repeat(size) }));
+    const reply = await sendRequest(
+      { provider: "compatible", address, model: "m" },
+      { ...REQUEST, messages },
+      UNCOUNTED,
+    );
+    return { text: reply.text, last: requests.at(-1) };
+  }
+
+  test("the answer to a prompt that fills the context is not used", async () => {
+    await expect(ask([20_000], 4_096, json({}))).rejects.toMatchObject(CUT);
+  });
+
+  test("nor is it if old messages were dropped, which leaves the count low", async () => {
+    await expect(ask([15_000, 3_000], 800, TOO_LONG)).rejects.toMatchObject(CUT);
+  });
+
+  test("nor is it if an old Ollama cannot refuse a prompt that is far too long", async () => {
+    await expect(ask([30_000, 3_000], 800, json({}))).rejects.toMatchObject(CUT);
+  });
+
+  test("a long prompt that Ollama takes uncut is answered", async () => {
+    const { text, last } = await ask([9_000, 3_000], 3_000, json({}));
+    expect(text).toBe("Fine.");
+    expect(JSON.parse(last?.body ?? "")).toMatchObject({
+      truncate: false,
+      messages: { length: 3 },
+    });
+  });
+
+  test("a short prompt is not sent twice", async () => {
+    expect(await ask([1_000, 1_000], 500, TOO_LONG)).toMatchObject({
+      text: "Fine.",
+      last: { path: "/api/ps" },
+    });
+  });
+});

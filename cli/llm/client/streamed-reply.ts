@@ -1,0 +1,80 @@
+import type { AssistantContent } from "ai";
+import type { ModelReply, RequestedCall } from "./ask.ts";
+import type { StreamResult } from "./language-model.ts";
+
+export type StreamPart = StreamResult["stream"] extends ReadableStream<infer Part> ? Part : never;
+type ContentPart = Exclude<AssistantContent, string>[number];
+type Words = Extract<ContentPart, { type: "text" | "reasoning" }>;
+type WordsPart = Extract<StreamPart, { type: `${Words["type"]}-${string}` }>;
+
+/** Collects the parts of a stream. A part's metadata holds the signatures that the provider wants back. */
+export class StreamedReply {
+  finish: Extract<StreamPart, { type: "finish" }> | undefined;
+  isFromOllama = false;
+  readonly #content: ContentPart[] = [];
+  readonly #calls: RequestedCall[] = [];
+  readonly #openWords = new Map<string, Words>();
+
+  add(part: StreamPart): void {
+    if (part.type === "finish") this.finish = part;
+    else if (part.type === "raw") this.isFromOllama ||= isOllamaChunk(part.rawValue);
+    else if (part.type === "tool-call") this.#addCall(part);
+    else if (isWords(part)) this.#addWords(part);
+  }
+
+  reply(): ModelReply {
+    // Providers reject blank text, and a message that has only reasoning.
+    const content = this.#content.filter((part) => part.type !== "text" || part.text.trim() !== "");
+    const texts = content.filter((part) => part.type === "text").map((part) => part.text);
+    const isEmpty = texts.length === 0 && this.#calls.length === 0;
+    return {
+      text: texts.join("").trim(),
+      calls: this.#calls,
+      messages: isEmpty ? [] : [{ role: "assistant", content }],
+    };
+  }
+
+  #addWords(part: WordsPart): void {
+    const type = part.type.startsWith("text") ? "text" : "reasoning";
+    const id = `${type} ${part.id}`;
+    const words: Words = this.#openWords.get(id) ?? { type, text: "" };
+    if (!this.#openWords.has(id)) {
+      this.#openWords.set(id, words);
+      this.#content.push(words);
+    }
+    if ("delta" in part) words.text += part.delta;
+    if (part.providerMetadata !== undefined) words.providerOptions = part.providerMetadata;
+    if (part.type.endsWith("end")) this.#openWords.delete(id);
+  }
+
+  #addCall(part: Extract<StreamPart, { type: "tool-call" }>): void {
+    const { toolCallId, toolName, providerMetadata } = part;
+    const input = objectIn(part.input);
+    // The tool gets invalid arguments as text, and refuses them. A provider takes back only an object.
+    this.#calls.push({ id: toolCallId, name: toolName, input: input ?? part.input });
+    this.#content.push({
+      type: "tool-call",
+      toolCallId,
+      toolName,
+      input: input ?? {},
+      ...(providerMetadata && { providerOptions: providerMetadata }),
+    });
+  }
+}
+
+function isWords(part: StreamPart): part is WordsPart {
+  return /^(text|reasoning)-/.test(part.type);
+}
+
+function isOllamaChunk(chunk: unknown): boolean {
+  return (chunk as { system_fingerprint?: unknown } | null)?.system_fingerprint === "fp_ollama";
+}
+
+function objectIn(json: string): object | undefined {
+  try {
+    const value: unknown = JSON.parse(json.trim() || "{}");
+    return typeof value === "object" && value !== null && !Array.isArray(value) ? value : undefined;
+  } catch {
+    return undefined;
+  }
+}
