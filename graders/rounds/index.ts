@@ -200,6 +200,5 @@ export type {
   ProposedChange,
   ProposedFlow,
   ProposedStep,
-  UnusedWords,
 } from "./design/proposal/proposal.ts";
 export { Translation } from "./design/proposal/translation.ts";
