@@ -1,0 +1,51 @@
+import { existsSync, readFileSync } from "node:fs";
+import { join } from "node:path";
+import { expect, onTestFinished } from "vitest";
+import { IN_BROWSER, test } from "./chromium.ts";
+import { connectedTo, startMockModel } from "./mock-model.ts";
+import { openApp } from "./opened-app.ts";
+import { awkwardFolder } from "./run-cli.ts";
+import { seriousFaults } from "./serious-faults.ts";
+
+const [READ, QUEUE] = ["A web service reads the links from Postgres.", "I also want Kafka."];
+const TRANSLATION = {
+  boxes: [
+    { name: "Web", kind: "service", quote: READ },
+    { name: "Postgres", kind: "sql", quote: READ },
+    { name: "Kafka", kind: "queue", quote: QUEUE },
+  ],
+  paths: [
+    {
+      request: "redirect",
+      steps: ["Client->>Web: visit", "Web->>Postgres: read links"],
+      quote: READ,
+    },
+  ],
+};
+
+test("say, preview, leave one change out, accept and undo", IN_BROWSER, async ({ page }) => {
+  const mock = await startMockModel();
+  onTestFinished(mock.stop);
+  mock.will({ propose: TRANSLATION });
+  const app = await openApp(awkwardFolder(), [], await connectedTo(mock));
+  const file = join(app.cwd, "worksheets/url-shortener.md");
+  const saved = (): string => (existsSync(file) ? readFileSync(file, "utf8") : "");
+  const boxes = () => page.locator(".box .name").filter({ visible: true }).allTextContents();
+  await app.visit(page, "/designs/url-shortener");
+  await page.getByRole("button", { name: "Draw", exact: true }).click();
+
+  // Outside the field, the letters would open quick add.
+  await page.getByRole("textbox", { name: "Say it" }).pressSequentially(`${READ} ${QUEUE}\n`);
+  await expect.poll(boxes).toEqual(["Client", "Web", "Postgres", "Kafka"]);
+  await expect.poll(() => page.locator(".proposal .arrow.new .plus").count()).toBe(2);
+  expect(await seriousFaults(page)).toEqual([]);
+  await page.getByRole("button", { name: "Leave out change b" }).click();
+  expect(saved()).not.toContain("Postgres");
+
+  await page.getByRole("button", { name: "Accept 1 change" }).click();
+  await expect.poll(saved).toContain("Web->>Postgres");
+  expect(await boxes()).toEqual(["Client", "Web", "Postgres"]);
+  await page.keyboard.press("Control+z");
+  await expect.poll(boxes).toEqual(["Client"]);
+  await expect.poll(saved).not.toContain("Postgres");
+});
