@@ -14,6 +14,7 @@ import { box, button, click, fill, pageOf } from "../../whiteboard/fixtures/rend
 import { textOf } from "../../whiteboard/fixtures/render-review.tsx";
 import { type Sheet, useSheet } from "../../whiteboard/state/use-sheet.ts";
 import { WhiteboardView } from "../../whiteboard/whiteboard-view.tsx";
+import { ReportButton } from "./report-button.tsx";
 import { KEPT } from "./use-kept.ts";
 import { WithOpinion } from "./with-opinion.tsx";
 
@@ -27,7 +28,7 @@ const CONCERN = { name_concerns: { concerns: [{ line, flaw: "Lost.", isSure: tru
 
 afterEach(() => KEPT.clear());
 
-async function renderWith(script: ScriptStep[] | "no model", text = SHEET) {
+async function renderWith(script: ScriptStep[] | "no model", text = SHEET, isReport = false) {
   const { ask, requests } = scriptedModel(...(script === "no model" ? [] : script));
   const workspace = testWorkspace();
   const status = async () => (script === "no model" ? null : CONNECTED);
@@ -36,7 +37,9 @@ async function renderWith(script: ScriptStep[] | "no model", text = SHEET) {
   function Page() {
     sheet = useSheet(text);
     const props = { page: PAGE, sheet, opensIn: "review", reviewButton: "COPY" } as const;
-    const children = createElement(WhiteboardView, props);
+    const children = isReport
+      ? createElement(ReportButton, { page: PAGE, onOpen: () => {}, fallback: "COPY" })
+      : createElement(WhiteboardView, props);
     return createElement(WithOpinion, { system: SHORTENER.slug, sheet: sheet.text, children });
   }
   const page = createElement(Suspense, null, createElement(Page));
@@ -44,7 +47,7 @@ async function renderWith(script: ScriptStep[] | "no model", text = SHEET) {
   await act(async () =>
     render(createElement(WorkspaceContext, { value: { ...workspace, model } }, app)),
   );
-  await shows(".review-column", /./);
+  await shows(isReport ? "body" : ".review-column", /./);
   return { requests, edit: (change: (old: string) => string) => act(() => sheet.edit(change)) };
 }
 
@@ -67,6 +70,14 @@ test("before a pass, a model gives no second opinion, and the copy stays", async
   expect(textOf(".result-actions")).toContain("COPY");
   click("Defend");
   expect(textOf(".column-frame")).not.toContain("Second opinion");
+});
+
+test.for([
+  ["3", "Second opinion"],
+  ["1", "COPY"],
+] as const)("with %s replicas, a round's report offers: %s", async ([copies, offer]) => {
+  await renderWith([], shortenerSheet({ copies }), true);
+  expect(textOf("body")).toBe(offer);
 });
 
 test("a concern arrives during another stage, stays without another request, and ages with the design", async () => {
