@@ -79,7 +79,7 @@ export function Preview(props: Props): ReactElement {
       <h3 ref={takeFocus} tabIndex={-1}>
         {changes.length > 0
           ? `Your model proposes ${changesText(changes.length)}`
-          : "Your model proposes no change"}
+          : "There is no change to accept"}
       </h3>
       <p className="soft">
         {changes.length > 0

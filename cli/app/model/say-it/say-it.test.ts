@@ -169,7 +169,7 @@ test("the words outlast an error, Stop, Discard, another stage and another page"
   for (const leave of ["Discard", "Trace"]) {
     click("Preview");
     await answer({});
-    expect(textOf(".proposal h3")).toBe("Your model proposes no change");
+    expect(textOf(".proposal h3")).toBe("There is no change to accept");
     click(leave);
     expect(textOf(".proposal")).toBe("");
   }
