@@ -37,6 +37,11 @@ export const ROUND_ERRORS = {
     title: "This interview has gone on in another tab, or in the terminal.",
     hint: "Reload the page to continue from there.",
   },
+  "drawing-edited": {
+    exit: EXIT.usage,
+    title: "You have edited that drawing, so kata cannot undo it.",
+    hint: "Undo your own edit first, or tell the interviewer what is wrong.",
+  },
   "tool-refused": {
     exit: EXIT.usage,
     title: "Nothing was changed: {why}.",

@@ -3,8 +3,12 @@
 export { SYSTEMS_CHAPTER, WHOLE_SYSTEM_MINUTES } from "./coding/choose-kata.ts";
 
 export { advance, askForWeakest, canSkip } from "./design/assisted/advance.ts";
-export { assistedTime } from "./design/assisted/assisted-time.ts";
-export { assistantOpinion, type AssistantOpinion } from "./design/assisted/assistant-opinion.ts";
+export { assistedTime, awaitsModel } from "./design/assisted/assisted-time.ts";
+export {
+  assistantOpinion,
+  type AssistantOpinion,
+  isRated,
+} from "./design/assisted/assistant-opinion.ts";
 export { checkOpinion } from "./design/assisted/check-opinion.ts";
 export {
   type ChoiceQuestion,
@@ -22,6 +26,7 @@ export {
 export { Dictation } from "./design/assisted/dictation.ts";
 export { drawnFrom } from "./design/drawn-from.ts";
 export { drawDictation, type DrawnDictation } from "./design/assisted/draw-dictation.ts";
+export { type LatestDrawing, latestDrawing } from "./design/assisted/latest-drawing.ts";
 export { candidateText, isEvidence } from "./design/assisted/quotations.ts";
 export { refusal } from "./design/assisted/refusal.ts";
 export { unquotedSentences } from "./design/assisted/unquoted-sentences.ts";

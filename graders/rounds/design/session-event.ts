@@ -199,7 +199,12 @@ export type SessionEvent = { readonly at: number; readonly epochMs?: number } & 
   | { readonly kind: "paused" }
   | { readonly kind: "continued" }
   | { readonly kind: "done" }
-  | { readonly kind: "handover"; readonly to: (typeof INTERVIEWERS)[number] }
+  /** With `isInApp`, the assistant is the model that the user has connected to `kata open`. */
+  | {
+      readonly kind: "handover";
+      readonly to: (typeof INTERVIEWERS)[number];
+      readonly isInApp?: boolean;
+    }
   /**
    * A message of the chat, as the assistant recorded it. `question` is the number of kata's question that it asks
    * or answers, or 0 for none of them. Up to version 0.7.0, turns lack it, and belong to the open question.
@@ -213,6 +218,10 @@ export type SessionEvent = { readonly at: number; readonly epochMs?: number } & 
   /** `revision` identifies the design that the edit has left on the board. */
   | ({ readonly kind: "drawn"; readonly revision?: string } & Drawing)
   | { readonly kind: "undone"; readonly revision?: string }
+  /** The candidate undoes all that was drawn since their last message. `rewind` says what no longer counts. */
+  | { readonly kind: "rewound" }
+  /** In a session, takes the place of an event that no longer counts. The log keeps that event. */
+  | { readonly kind: "void" }
   /** Figures that kata gave the assistant. */
   | { readonly kind: "computed"; readonly text: string }
   /** The candidate's own rating of a spoken answer, after the round. `made` has the indexes of the points that they made. */

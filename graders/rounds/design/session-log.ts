@@ -174,7 +174,7 @@ const FIELDS: Readonly<Record<SessionEvent["kind"], z.ZodRawShape>> = {
   paused: {},
   continued: {},
   done: {},
-  handover: { to: z.enum(INTERVIEWERS) },
+  handover: { to: z.enum(INTERVIEWERS), isInApp: z.boolean().optional() },
   turn: { speaker: z.enum(SPEAKERS), text, question: z.int().nonnegative().optional() },
   drawn: {
     revision: text.optional(),
@@ -187,6 +187,8 @@ const FIELDS: Readonly<Record<SessionEvent["kind"], z.ZodRawShape>> = {
     isCorrection: z.boolean().optional(),
   },
   undone: { revision: text.optional() },
+  rewound: {},
+  void: {},
   computed: { text },
   "self-rating": { question: text, made: z.array(z.int().nonnegative()) },
   opinion: { ratings: Ratings, falseClaims: FalseClaims.optional(), concerns: Concerns.optional() },

@@ -6,12 +6,12 @@ import { isAnswer } from "./at-a-loss.ts";
 import { withPassage } from "./changed-passage.ts";
 import { type PlannedSection, type SectionId, planSections } from "./plan-sections.ts";
 import type { Probe } from "./probes/probe.ts";
+import { rewind } from "./rewind.ts";
 import type { Drawing, SessionEvent, SessionSetup, Snapshot } from "./session-event.ts";
 import type { SpokenAnswer } from "./spoken-answers.ts";
+import { newVisit, type Visit } from "./visit.ts";
 
 const MINUTE_MS = 60_000;
-/** The time given on returning to a section that has used up its time. */
-const MIN_VISIT_MS = 2 * MINUTE_MS;
 /** How long a follow-up has the floor: before its answer, and after each line of it. */
 const FLOOR_MS = { unanswered: 150_000, answered: 20_000 };
 
@@ -25,16 +25,6 @@ export interface OpenProbe {
   readonly answers: number;
   /** Whether one of those lines was more than "I don't know". */
   readonly isAnswered: boolean;
-}
-
-/** The visit to the current section. Times are session times in milliseconds. */
-interface Visit {
-  readonly from: number;
-  /** Whether the clock started it, rather than a command. */
-  readonly isAutomatic: boolean;
-  until: number;
-  isWarned: boolean;
-  isOver: boolean;
 }
 
 /** The state of a session, derived only from its events. */
@@ -75,6 +65,8 @@ export class Session {
   twist: number | undefined;
   /** Whether the user's assistant leads the round now. */
   isAssisted = false;
+  /** Whether that assistant is the user's model in the app, where kata records both sides. */
+  isInApp = false;
   isPaused = false;
   isTimeUp = false;
   isDone = false;
@@ -85,7 +77,7 @@ export class Session {
     this.setup = started.setup;
     this.plan = started.plan;
     this.events.push(started);
-    this.visit = this.#newVisit(false);
+    this.visit = newVisit(0, this.sectionMs, false);
   }
 
   get section(): PlannedSection {
@@ -138,6 +130,7 @@ export class Session {
   }
 
   apply(event: SessionEvent): void {
+    if (event.kind === "rewound") this.#rewind();
     this.usedMs.set(this.section.id, this.usedAt(event.at));
     this.at = Math.max(this.at, event.at);
     this.events.push(event);
@@ -145,7 +138,7 @@ export class Session {
     switch (event.kind) {
       case "section":
         this.#enter(event.id);
-        this.visit = this.#newVisit(event.timedOut === true);
+        this.visit = newVisit(this.at, this.sectionMs - this.usedAt(this.at), !!event.timedOut);
         break;
       case "follow-up":
         this.asked.add(event.ask).add(followUpKey(event));
@@ -177,6 +170,7 @@ export class Session {
         break;
       case "handover":
         this.isAssisted = event.to === "assistant";
+        this.isInApp = event.isInApp === true;
         break;
       case "drawn":
         this.drawings.push(event);
@@ -190,6 +184,14 @@ export class Session {
       default:
         break;
     }
+  }
+
+  /** Derives the whole state again, from the events that still count. */
+  #rewind(): void {
+    const [started, ...rest] = rewind(this.events) ?? [];
+    if (started?.kind !== "started") return;
+    Object.assign(this, new Session(this.system, started));
+    for (const event of rest) this.apply(event);
   }
 
   /** Tracks whose turn it is, and about what. */
@@ -272,11 +274,6 @@ export class Session {
     this.busyUntil =
       this.at +
       (followUp === undefined ? 0 : FLOOR_MS[followUp.isAnswered ? "answered" : "unanswered"]);
-  }
-
-  #newVisit(isAutomatic: boolean): Visit {
-    const until = this.at + Math.max(MIN_VISIT_MS, this.sectionMs - this.usedAt(this.at));
-    return { from: this.at, until, isAutomatic, isWarned: false, isOver: false };
   }
 
   /**

@@ -79,7 +79,9 @@ function sheetPart(session: Session, { before, after, file, katas }: Sheets): st
   const changed = session.change?.set ?? {};
   const graded = grade(session, after, changed, katas);
   const parts =
-    before === undefined ? [] : [comparison(grade(session, before, {}), graded, changed)];
+    before === undefined || session.twist === undefined
+      ? []
+      : [comparison(grade(session, before, {}), graded, changed)];
   const sheet = parseWorksheet(after);
   const review = reviewWorksheet(session.system, sheet, graded, changed);
   const replays = replayWorksheet(session.system, sheet, graded, changed);

@@ -1,5 +1,8 @@
-import type { Concern, FalseClaim, RubricRating } from "../session-event.ts";
-import type { Session } from "../session.ts";
+import type { Concern, FalseClaim, RubricRating, SessionEvent } from "../session-event.ts";
+
+interface Log {
+  readonly events: readonly SessionEvent[];
+}
 
 /** What the user's assistant thought of the conversation. */
 export interface AssistantOpinion {
@@ -10,7 +13,7 @@ export interface AssistantOpinion {
 }
 
 /** All that the assistant has sent, which can take several calls. Undefined if it has sent nothing. */
-export function assistantOpinion({ events }: Session): AssistantOpinion | undefined {
+export function assistantOpinion({ events }: Log): AssistantOpinion | undefined {
   const parts = events.filter((event) => event.kind === "opinion");
   if (parts.length === 0) return undefined;
   const byRow = new Map(parts.flatMap(({ ratings }) => ratings.map((it) => [it.row, it] as const)));
@@ -20,4 +23,10 @@ export function assistantOpinion({ events }: Session): AssistantOpinion | undefi
     falseClaims: hasChecked ? parts.flatMap(({ falseClaims = [] }) => falseClaims) : undefined,
     concerns: parts.flatMap(({ concerns = [] }) => concerns),
   };
+}
+
+/** Whether the assistant has rated the conversation, and said whether there were false claims. */
+export function isRated(log: Log): boolean {
+  const { ratings = [], falseClaims } = assistantOpinion(log) ?? {};
+  return ratings.length > 0 && falseClaims !== undefined;
 }

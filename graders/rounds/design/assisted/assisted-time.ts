@@ -4,7 +4,16 @@ import type { Session } from "../session.ts";
 const BREAK_MS = 15 * 60_000;
 
 /** The session time in milliseconds of a round that an assistant leads. */
-export function assistedTime({ at, events, isPaused, isDone }: Session, epochMs: number): number {
+export function assistedTime(session: Session, epochMs: number): number {
+  const { at, events, isPaused, isDone } = session;
   const silenceMs = epochMs - (events.at(-1)?.epochMs ?? epochMs);
-  return isPaused || isDone || silenceMs > BREAK_MS ? at : at + Math.max(0, silenceMs);
+  return isPaused || isDone || awaitsModel(session) || silenceMs > BREAK_MS
+    ? at
+    : at + Math.max(0, silenceMs);
+}
+
+/** Whether the model in the app has to speak next. The clock stops until it has. */
+export function awaitsModel({ isInApp, events }: Session): boolean {
+  const last = events.findLast(({ kind }) => kind === "turn" || kind === "handover");
+  return isInApp && (last?.kind !== "turn" || last.speaker === "candidate");
 }

@@ -36,7 +36,7 @@ export function quotedWords(session: Session, quote: string): string {
   if (said.length > 0 && !said.includes(undefined)) return [...new Set(said)].join(" … ");
   throw refusal(
     `no recorded turn of the candidate contains "${quote}"`,
-    "Send their whole message as `candidateSaid`, and copy their words from it. Leave out whatever they did not say.",
+    `${session.isInApp ? "Copy their words exactly" : "Send their whole message as `candidateSaid`, and copy their words from it"}. Leave out whatever they did not say.`,
   );
 }
 

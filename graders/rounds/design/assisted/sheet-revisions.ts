@@ -1,4 +1,4 @@
-import { applyPatch, createPatch } from "diff";
+import { applyPatch, createPatch, formatPatch, parsePatch, reversePatch } from "diff";
 import {
   isArranged,
   readPositions,
@@ -33,6 +33,11 @@ export function isAsAssistantLeftIt({ events }: Session, sheet: string): boolean
 
 export function undoPatch(before: string, after: string): string {
   return createPatch("worksheet.md", withoutHandwork(after), withoutHandwork(before));
+}
+
+/** The patch that does the opposite. */
+export function reversed(patch: string): string {
+  return formatPatch(reversePatch(parsePatch(patch)));
 }
 
 /** Keeps later edits elsewhere in the sheet. Undefined if the patch's own lines have changed since. */

@@ -22,10 +22,12 @@ export function turnEvent(session: Session, turn: Turn, stated?: number): Untime
   const last = events[lastAt];
   if (turn.speaker === "interviewer" || last?.kind !== "turn")
     return { kind: "turn", ...turn, question: stated ?? current };
+  const since = events.slice(lastAt).map(({ kind }) => kind);
+  // The app records every reply, so the candidate has heard no later question.
+  if (session.isInApp && !since.includes("handover"))
+    return { kind: "turn", ...turn, question: last.question ?? current };
   // The assistant need not have recorded that it asked a new question.
-  const hasNewQuestion = events
-    .slice(lastAt)
-    .some(({ kind }) => kind === "probe" || kind === "follow-up");
+  const hasNewQuestion = since.includes("probe") || since.includes("follow-up");
   const isAwaited = last.speaker === "interviewer" && last.question !== 0;
   const answered = hasNewQuestion && !isAwaited ? current : last.question;
   return { kind: "turn", ...turn, question: stated ?? answered ?? current };

@@ -1,4 +1,5 @@
 import { drawnFrom } from "../drawn-from.ts";
+import { spokenQuestion } from "../probes/probe.ts";
 import type { SessionEvent } from "../session-event.ts";
 import type { Session } from "../session.ts";
 import { changeText, clockText, titleOf } from "../speech.ts";
@@ -25,9 +26,14 @@ export function speechFor(session: Session, event: SessionEvent): Speech[] {
   ];
   const quiet = (text: string): Speech[] => [{ tone: "quiet", label: "", text }];
   // An assistant puts kata's questions and figures into its own words.
-  if (session.isAssisted && !["turn", "drawn", "undone"].includes(event.kind)) return [];
+  const heard = session.isInApp ? ["turn", "rewound"] : ["turn", "drawn", "undone"];
+  if (session.isAssisted && !heard.includes(event.kind)) return [];
   switch (event.kind) {
     case "handover":
+      return [
+        heading(session),
+        ...openQuestion(session).flatMap((it) => spoken("Interviewer:", it)),
+      ];
     case "started":
       return [heading(session)];
     case "section":
@@ -88,6 +94,11 @@ export function speechFor(session: Session, event: SessionEvent): Speech[] {
       );
     case "undone":
       return quiet("Your assistant took its last drawing back.");
+    case "rewound":
+      return quiet(
+        "You undid the drawing, so nothing that followed from it counts. Say what you meant, or draw it yourself.",
+      );
+    case "void":
     case "weakest":
     case "computed":
     case "opinion":
@@ -97,6 +108,13 @@ export function speechFor(session: Session, event: SessionEvent): Speech[] {
     case "done":
       return [];
   }
+}
+
+/** The question that an assistant leaves open, which the candidate may not have heard yet. */
+function openQuestion({ open, followUp, events }: Session): string[] {
+  if (open !== undefined) return [open.isPredicting ? open.probe.ask : spokenQuestion(open.probe)];
+  const last = events.findLast((event) => event.kind === "follow-up");
+  return followUp?.isAnswered === false && last !== undefined ? [last.ask] : [];
 }
 
 function isFirstMove({ events }: Session, event: SessionEvent): boolean {

@@ -1,0 +1,57 @@
+import { completeSheet } from "../grade-round.ts";
+import { drawingStart } from "../rewind.ts";
+import type { Drawing } from "../session-event.ts";
+import type { Session } from "../session.ts";
+import { withSpokenAnswers } from "../spoken-answers.ts";
+import { reversed, undone } from "./sheet-revisions.ts";
+
+/** All that the interviewer has done to the board since the candidate's last message. */
+export interface LatestDrawing {
+  readonly drawn: readonly Drawing[];
+  /** Drawings from earlier turns. */
+  readonly takenBack: readonly Drawing[];
+  /** The sheet without these changes. Undefined if the candidate has since edited the same lines. */
+  readonly before: string | undefined;
+}
+
+/** Undefined if the interviewer has not changed the board. */
+export function latestDrawing(session: Session, sheet: string): LatestDrawing | undefined {
+  const start = drawingStart(session.events);
+  if (start === undefined) return undefined;
+  const standing: Drawing[] = [];
+  let earlier: Drawing[] = [];
+  let undoSteps: ((text: string) => string | undefined)[] = [];
+  for (const [at, event] of session.events.entries()) {
+    if (at === start) {
+      earlier = [...standing];
+      undoSteps = [];
+    }
+    if (event.kind === "drawn") {
+      standing.push(event);
+      undoSteps.push((text) => patched(text, event.undoPatch));
+    } else if (event.kind === "undone") {
+      const { undoPatch = "" } = standing.pop() ?? {};
+      undoSteps.push((text) => patched(text, reversed(undoPatch)));
+    } else if (event.kind === "spoken") {
+      // A twist scales the estimates.
+      const unscaled = {
+        ...event.answer,
+        text: event.answer.replaces,
+        replaces: event.answer.text,
+      };
+      undoSteps.push((text) => withSpokenAnswers(text, [unscaled]));
+    }
+  }
+  let before: string | undefined = completeSheet(session, sheet);
+  for (const step of undoSteps.toReversed()) before &&= step(before);
+  return {
+    drawn: standing.filter((it) => !earlier.includes(it)),
+    takenBack: earlier.filter((it) => !standing.includes(it)),
+    before,
+  };
+}
+
+/** The board's own Undo may have applied the patch already. */
+function patched(sheet: string, patch: string): string | undefined {
+  return undone(sheet, patch) ?? (undone(sheet, reversed(patch)) && sheet);
+}
