@@ -6,41 +6,13 @@ import {
 } from "@modelcontextprotocol/server";
 import { packageVersion } from "../../graders/katas/index.ts";
 import { withoutControls } from "../../graders/model/index.ts";
-import { carryingTurns } from "./carried-turns.ts";
-import { errorText } from "./error-text.ts";
 import { registerPrompts } from "./prompts.ts";
-import { listedSchema, readArguments } from "./protocol/read-arguments.ts";
+import { listedSchema } from "./protocol/read-arguments.ts";
 import { cutsLongBlocks, textBlocks } from "./protocol/text-blocks.ts";
-import { type Host, paragraphs, type Tool, type ToolCall } from "./tool.ts";
-import { COMPUTE } from "./tools/compute.ts";
-import { DRAW } from "./tools/draw.ts";
-import { FINISH_ROUND } from "./tools/finish-round.ts";
-import { GRADE_KATA } from "./tools/grade-kata.ts";
-import { LOOK_UP } from "./tools/look-up.ts";
-import { NEXT_IN_PLAN } from "./tools/next-in-plan.ts";
-import { NEXT_QUESTION } from "./tools/next-question.ts";
+import { runTool } from "./run-tool.ts";
+import { MCP_TOOLS } from "./tool-list.ts";
+import type { Host, Tool, ToolCall } from "./tool.ts";
 import { READ_BLOCK } from "./tools/read-block.ts";
-import { READ_DESIGN } from "./tools/read-design.ts";
-import { READ_KATA } from "./tools/read-kata.ts";
-import { RECORD_TURN } from "./tools/record-turn.ts";
-import { START_ROUND } from "./tools/start-round.ts";
-import { TAKE_HINT } from "./tools/take-hint.ts";
-
-const TOOLS: readonly Tool[] = [
-  START_ROUND,
-  carryingTurns(RECORD_TURN),
-  carryingTurns(LOOK_UP),
-  carryingTurns(DRAW),
-  READ_DESIGN,
-  carryingTurns(COMPUTE),
-  carryingTurns(NEXT_QUESTION),
-  carryingTurns(FINISH_ROUND),
-  READ_KATA,
-  GRADE_KATA,
-  carryingTurns(TAKE_HINT),
-  NEXT_IN_PLAN,
-  READ_BLOCK,
-];
 
 const INSTRUCTIONS =
   "kata is practice for system-design interviews. To interview the user, call start_round; to review their design, read_design; to tutor them on a coding exercise (a kata), read_kata. Each returns your rules. Never supply an answer, and do not open kata's own files: they hold the solutions.";
@@ -52,7 +24,7 @@ export function createServer(host: Host, running: Set<Promise<unknown>>): McpSer
     { instructions: INSTRUCTIONS },
   );
   let lastBlocks: readonly string[] = [];
-  for (const tool of TOOLS) {
+  for (const tool of MCP_TOOLS) {
     const { name, title, description, isReadOnly } = tool;
     const annotations = {
       title,
@@ -100,30 +72,6 @@ function uncheckedSchema(tool: Tool): StandardSchemaWithJSON {
   return {
     "~standard": { version: 1, vendor: "kata", validate: (value) => ({ value }), jsonSchema },
   };
-}
-
-async function runTool(
-  tool: Tool,
-  call: Omit<ToolCall, "warn">,
-  sent: unknown,
-): Promise<{ text: string; isError: boolean }> {
-  const warnings = new Set<string | undefined>();
-  // Nobody reads the server's stderr.
-  const unsubscribe = call.workspace.subscribe((event) => {
-    if (event.kind === "warning" && event.isUnsaved)
-      warnings.add(`Tell the user:\n${event.headline}\n${event.detail}`);
-  });
-  try {
-    call.signal.throwIfAborted();
-    const { input, warning } = readArguments(tool, sent);
-    warnings.add(warning);
-    const result = await tool.run({ ...call, warn: (text) => warnings.add(text) }, input);
-    return { text: paragraphs(result, ...warnings), isError: false };
-  } catch (error) {
-    return { text: paragraphs(errorText(error), ...warnings), isError: true };
-  } finally {
-    unsubscribe();
-  }
 }
 
 function callOf(host: Host, { mcpReq }: ServerContext): Omit<ToolCall, "lastBlocks" | "warn"> {

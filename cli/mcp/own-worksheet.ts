@@ -2,8 +2,8 @@ import { z } from "zod";
 import { atVersion, versionOf } from "../../graders/worksheets/index.ts";
 import { parseWorksheet, type System } from "../../graders/designs/index.ts";
 import { refusal } from "../../graders/rounds/index.ts";
-import type { Workspace } from "../workspace/api/workspace.ts";
 import { findSlug } from "./find-slug.ts";
+import type { Host } from "./tool.ts";
 
 export const WorksheetName = z
   .string()
@@ -21,9 +21,11 @@ export interface OwnWorksheet {
 
 /** The untimed design that a call is about, or undefined if it is about the round. @throws KataError `tool-refused` */
 export async function ownWorksheet(
-  { designs, files, rounds }: Workspace,
+  { workspace, appRound }: Host,
   name = "",
 ): Promise<OwnWorksheet | undefined> {
+  if (appRound !== undefined) return undefined;
+  const { designs, files, rounds } = workspace;
   if (name === "" && (await rounds.overview()).open?.format === "design") return undefined;
   const systems = await designs.list();
   const begun = systems.filter(({ state }) => state !== "new").map(({ slug }) => slug);

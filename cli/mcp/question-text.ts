@@ -38,7 +38,7 @@ function probeText(round: Round, open: OpenProbe): string {
   const { probe, isPredicting } = open;
   if (probe.topic === "weakest") return weakestText(round, open);
   if (isPredicting && probe.choices !== undefined)
-    return `Ask for a prediction: ${probe.ask}\nRecord their answer, and call next_question with predictedBox. Draw any fix only after that.`;
+    return `Ask for a prediction: ${probe.ask}\n${session.isInApp ? "Wait for" : "Record"} their answer, and call next_question with predictedBox. Draw any fix only after that.`;
   const asked = openEntry(session, sheet);
   const isAboutSteps = !["size", "partitionKey", "write"].includes(asked?.item?.kind ?? "");
   const diagram = asked && isAboutSteps && stepInQuestion(asked).diagram;

@@ -1,3 +1,4 @@
+import { KataError } from "../../graders/model/index.ts";
 import {
   assistedTime,
   completeSheet,
@@ -44,8 +45,9 @@ export class Round {
     return new Round(host, stored, session, sheet);
   }
 
-  /** The round that the assistant is leading. @throws KataError `tool-refused` */
+  /** The round that the assistant is leading. @throws KataError `tool-refused`, `round-moved-on` */
   static async underWay(host: Host): Promise<Round> {
+    if (host.appRound !== undefined) return await Round.#ledInApp(host, host.appRound);
     const { open } = await host.workspace.rounds.overview();
     if (open?.format !== "design")
       throw refusal(
@@ -53,13 +55,25 @@ export class Round {
         "If the user wants an interview, call start_round.",
       );
     const round = await Round.read(host, open.id);
-    if (round.session.isDone)
-      throw refusal("the interview has ended", "Call finish_round for its result.");
-    if (round.session.isAssisted) return round;
+    const { isAssisted, isInApp } = round.#requireNotDone().session;
+    if (isAssisted && !isInApp) return round;
     throw refusal(
-      "kata's own interviewer leads this interview, in the app or the terminal",
+      isInApp
+        ? "the user's model leads this interview, in the app"
+        : "kata's own interviewer leads this interview, in the app or the terminal",
       "If the user wants you to take over, call start_round.",
     );
+  }
+
+  static async #ledInApp(host: Host, id: string): Promise<Round> {
+    const round = (await Round.read(host, id)).#requireNotDone();
+    if (round.session.isInApp && round.stored.state === "open") return round;
+    throw new KataError("round-moved-on");
+  }
+
+  #requireNotDone(): this {
+    if (!this.session.isDone) return this;
+    throw refusal("the interview has ended", "Call finish_round for its result.");
   }
 
   get sheet(): SheetView {

@@ -6,6 +6,8 @@ export interface Host {
   readonly workspace: Workspace;
   /** Milliseconds since 1970. */
   readonly now: () => number;
+  /** The ID of the round that the model in the app leads. Its calls reach no other round or worksheet. */
+  readonly appRound?: string;
 }
 
 export interface ToolCall extends Host {
@@ -29,6 +31,8 @@ export interface Tool<Input extends z.ZodObject = z.ZodObject> {
   readonly isReadOnly: boolean;
   /** Whether its result has the round's clock, or needs none. */
   readonly tellsClock?: boolean;
+  /** For the model in the app, without the uses outside an interview. */
+  readonly inApp?: { readonly description: string; readonly input: z.ZodObject };
   run(call: ToolCall, input: z.infer<Input>): Promise<string>;
 }
 

@@ -24,21 +24,25 @@ import { Round } from "../round.ts";
 import { bulletList, defineTool, paragraphs } from "../tool.ts";
 import { WhatIf, whatIfText } from "../what-if-text.ts";
 
+const DESCRIPTION =
+  "Tests a claim: returns each box's use, the latencies and the cost at peak, in a `whatIf`, or through an `incident` over time.";
+const Input = z.strictObject({
+  worksheet: WorksheetName,
+  whatIf: WhatIf.optional(),
+  incident: IncidentInput.optional().describe("{} plays the problem's own"),
+});
+
 export const COMPUTE = defineTool({
   name: "compute",
   title: "Compute the design, a what-if or an incident",
-  description:
-    "Tests a claim: returns each box's use, the latencies and the cost at peak, in a `whatIf`, or through an `incident` over time. For a `worksheet` alone, returns its findings.",
-  input: z.strictObject({
-    worksheet: WorksheetName,
-    whatIf: WhatIf.optional(),
-    incident: IncidentInput.optional().describe("{} plays the problem's own"),
-  }),
+  description: `${DESCRIPTION} For a \`worksheet\` alone, returns its findings.`,
+  input: Input,
+  inApp: { description: DESCRIPTION, input: Input.omit({ worksheet: true }) },
   isReadOnly: false,
   async run(call, { worksheet, whatIf, incident }) {
     if (whatIf !== undefined && incident !== undefined)
       throw refusal("a call takes either `whatIf` or `incident`", "Send them in two calls.");
-    const own = await ownWorksheet(call.workspace, worksheet);
+    const own = await ownWorksheet(call, worksheet);
     if (own === undefined) {
       const round = await Round.underWay(call);
       requireOwnThinking(round);
@@ -77,7 +81,7 @@ function requireOwnThinking({ session, sheet }: Round): void {
   if (session.open?.isPredicting === true && session.open.answers === 0)
     throw refusal(
       "the candidate has not made their prediction yet",
-      `Ask, and record the answer: ${session.open.probe.ask}`,
+      `Ask, and ${session.isInApp ? "wait for" : "record"} the answer: ${session.open.probe.ask}`,
     );
   const unasked = keyEstimates(session.system).filter(
     (id) =>

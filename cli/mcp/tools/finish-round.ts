@@ -34,6 +34,8 @@ const MAX_SENTENCES = 5;
 
 const DEBRIEF =
   "Now tell the candidate this as it is, with the same level, each thing to work on, and the report's path. Call your ratings and corrections your opinion. Add no praise to soften a poor result. `kata mock --report` lets them rate their answers against model answers: do not do that for them.";
+const DEBRIEF_IN_APP =
+  "The candidate reads this in the report. Give no debrief: reply only “Done”.";
 const ASK_FOR_RUBRIC =
   "Now call finish_round with `rubric`, before any debrief. For each row that came up, give the `score` that fits most of the conversation, a `quote` of at least four recorded words of the candidate, and one sentence each, addressed to them, as `reason` and `nextStep`. Rate what they reached unaided. Confidence, fluency and jargon do not count.";
 const ASK_FOR_CLAIMS =
@@ -104,7 +106,7 @@ function rowMeant({ system: { rubric } }: Session, name: string): string {
 /** The round under way, or else the last that ended. */
 async function latestRound(host: Host): Promise<Round> {
   const { open, past } = await host.workspace.rounds.overview();
-  const id = open?.format === "design" ? open.id : past[0]?.id;
+  const id = host.appRound ?? (open?.format === "design" ? open.id : past[0]?.id);
   const round = id === undefined ? undefined : await Round.read(host, id);
   // A round that has ended can still await its record or its rubric.
   if (round?.session.isDone === true && (round.stored.state === "open" || round.session.isAssisted))
@@ -142,14 +144,16 @@ function lastCheck(round: Round): string {
 
 /** kata's result and the request for an opinion, or the report's first screen once there is an opinion. */
 async function resultText(
-  { workspace }: Host,
+  { workspace, appRound }: Host,
   { session, sheet, stored }: Round,
   problems: readonly string[],
 ): Promise<string> {
   const handedIn = session.snapshots.get("final") ?? sheet.text;
   const resources = await workspace.rounds.resources({ system: session.setup.system });
   const debrief = withRating(debriefOf(session, handedIn, resources), session);
-  const report = `The report, with worked answers: ${posix.dirname(stored.sheetPath)}/report.md`;
+  const isInApp = appRound !== undefined;
+  const report =
+    !isInApp && `The report, with worked answers: ${posix.dirname(stored.sheetPath)}/report.md`;
   const leftOut = bulletList(
     "Not recorded. Before the debrief, correct these and send them again:",
     problems,
@@ -157,7 +161,7 @@ async function resultText(
   const opinion = assistantOpinion(session);
   if (opinion === undefined)
     return paragraphs(
-      "The interview has ended. Record no more turns.",
+      `The interview has ended.${isInApp ? "" : " Record no more turns."}`,
       gradeText(session, handedIn),
       ...workMarkdown(debrief),
       ...findingsMarkdown(debrief),
@@ -180,7 +184,7 @@ async function resultText(
     opinion.falseClaims === undefined && ASK_FOR_CLAIMS,
     ...firstScreenMarkdown(debrief),
     report,
-    DEBRIEF,
+    isInApp ? DEBRIEF_IN_APP : DEBRIEF,
   );
 }
 

@@ -37,10 +37,13 @@ export const NEXT_QUESTION = defineTool({
     const isUnheard =
       events.length === 0 &&
       (session.open?.answers === 0 || session.followUp?.isAnswered === false);
+    const ifAnswered = session.isInApp
+      ? "Ask it, even if they have touched on it."
+      : `If they have answered, send that as \`candidateSaid\`, with \`question\` set to ${number}.`;
     return paragraphs(
       ...events.map((event) => resultText(event, asked, session)),
       isUnheard &&
-        `No answer to question ${number} is recorded, so it is still open. If they have answered, send that as \`candidateSaid\`, with \`question\` set to ${number}.`,
+        `No answer to question ${number} is recorded, so it is still open. ${ifAnswered}`,
       questionText(round),
       round.sheet.text !== sheet.text &&
         `kata has updated the estimates. Revision: ${revisionOf(round.sheet.text)}`,

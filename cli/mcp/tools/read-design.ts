@@ -7,15 +7,18 @@ import { blankLine } from "../round-status.ts";
 import { Round } from "../round.ts";
 import { bulletList, defineTool, paragraphs } from "../tool.ts";
 
+const DESCRIPTION =
+  "Returns what is on the interview's board now, including the candidate's own edits.";
+
 export const READ_DESIGN = defineTool({
   name: "read_design",
   title: "Read the design",
-  description:
-    "Returns what is on the interview's board now, including the candidate's own edits. For a review, returns one of the user's worksheets with its problem and your rules.",
+  description: `${DESCRIPTION} For a review, returns one of the user's worksheets with its problem and your rules.`,
   input: z.strictObject({ worksheet: WorksheetName }),
+  inApp: { description: DESCRIPTION, input: z.strictObject({}) },
   isReadOnly: true,
   async run(call, { worksheet }) {
-    const own = await ownWorksheet(call.workspace, worksheet);
+    const own = await ownWorksheet(call, worksheet);
     if (own !== undefined) {
       const { system, path, text } = own;
       const requests = Object.entries(system.design?.requests ?? {}).map(

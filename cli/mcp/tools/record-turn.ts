@@ -35,7 +35,7 @@ export const RECORD_TURN = defineTool({
     if (figures.length > 0)
       throw refusal(
         `neither kata nor the candidate gave ${figures.join(" or ")}`,
-        "Get the number from look_up or compute and quote it exactly, or ask without it. Then record your message again.",
+        `Get the number from look_up or compute and quote it exactly, or ask without it. Then ${session.isInApp ? "write" : "record"} your message again.`,
       );
     const last = session.events.at(-1);
     // A client repeats a call whose answer it has lost.

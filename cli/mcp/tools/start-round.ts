@@ -3,6 +3,7 @@ import { hasTypedSteps } from "../../../graders/worksheets/index.ts";
 import type { System } from "../../../graders/designs/index.ts";
 import { DEFAULT_MINUTES } from "../../../graders/records/index.ts";
 import { changeText, LENGTHS, LEVELS, refusal, revisionOf } from "../../../graders/rounds/index.ts";
+import type { NewRound } from "../../workspace/api/rounds.ts";
 import type { Workspace } from "../../workspace/api/workspace.ts";
 import { briefing } from "../briefing.ts";
 import { designText } from "../../workspace/designs/design-text.ts";
@@ -58,17 +59,21 @@ export const START_ROUND = defineTool({
       briefing(round),
       drawingGuide(),
       isNew ? "# The interview begins" : "# The interview resumes",
-      !isEmpty && progressText(round),
-      blankLine(round),
-      session.open && questionText(round),
-      clockLine(session),
+      !isEmpty && recentTurns(session),
+      !isEmpty && boardText(round),
+      statusText(round),
     );
   },
 });
 
-function progressText({ session, sheet }: Round): string {
+/** What is left to do, and the time for it. */
+export function statusText(round: Round): string {
+  const { session } = round;
+  return paragraphs(blankLine(round), session.open && questionText(round), clockLine(session));
+}
+
+export function boardText({ session, sheet }: Round): string {
   return paragraphs(
-    recentTurns(session),
     session.change && `A requirement has changed: ${changeText(session)}`,
     `The board, at revision ${revisionOf(sheet.text)}:`,
     designText(session.system, sheet.text),
@@ -76,9 +81,10 @@ function progressText({ session, sheet }: Round): string {
 }
 
 async function findOrStart(
-  { rounds, designs }: Workspace,
+  workspace: Workspace,
   input: z.infer<typeof Input>,
 ): Promise<{ id: string; isEmpty: boolean }> {
+  const { rounds, designs } = workspace;
   const { open, suggestedLevel } = await rounds.overview();
   const systems = await designs.list();
   const named = findSlug(input.system ?? "", systems);
@@ -95,9 +101,13 @@ async function findOrStart(
   const known = systems.map(({ slug }) => slug);
   if (!known.includes(system))
     throw refusal(`there is no design problem "${system}"`, `Use one of: ${known.join(", ")}.`);
-  requireTypedSteps((await designs.open({ system, audience: "candidate" })).system);
-  const { id } = await rounds.start({ system, level, minutes });
-  return { id, isEmpty: true };
+  return { id: await startRound(workspace, { system, level, minutes }), isEmpty: true };
+}
+
+/** Starts a round that an assistant can draw in, and returns its ID. */
+export async function startRound({ rounds, designs }: Workspace, setup: NewRound): Promise<string> {
+  requireTypedSteps((await designs.open({ system: setup.system, audience: "candidate" })).system);
+  return (await rounds.start(setup)).id;
 }
 
 function requireTypedSteps({ slug, design }: System): void {

@@ -5,14 +5,19 @@ import { openChoices } from "../question-text.ts";
 import { Round } from "../round.ts";
 import { bulletList, defineTool } from "../tool.ts";
 
+const COUNTED = "Hints are counted, so call it only when the user asks for one.";
+
 export const TAKE_HINT = defineTool({
   name: "take_hint",
   title: "Take the next hint",
-  description:
-    "Returns the next hint for a kata, or for the last question from next_question. Hints are counted, so call it only when the user asks for one.",
+  description: `Returns the next hint for a kata, or for the last question from next_question. ${COUNTED}`,
   input: z.strictObject({
     kata: z.string().max(200).optional().describe("Not in an interview"),
   }),
+  inApp: {
+    description: `Returns the next hint for the last question from next_question. ${COUNTED}`,
+    input: z.strictObject({}),
+  },
   isReadOnly: false,
   async run(call, { kata }) {
     if (kata) {
