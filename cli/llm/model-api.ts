@@ -13,7 +13,7 @@ export function modelApi(ctx: CliContext, workspace: Workspace): ModelApi {
   return {
     ...operations,
     ...sayItOperations(host),
-    ...interviewOperations(host),
+    ...interviewOperations(host, operations.status),
     ...opinionOperations(host),
   };
 }

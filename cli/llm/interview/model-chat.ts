@@ -1,0 +1,120 @@
+import {
+  candidateText,
+  isAsAssistantLeftIt,
+  revisionOf,
+  transcriptOf,
+} from "../../../graders/rounds/index.ts";
+import { briefing } from "../../mcp/briefing.ts";
+import { drawingGuide } from "../../mcp/drawing-guide.ts";
+import { listedSchema } from "../../mcp/protocol/read-arguments.ts";
+import { roleRules } from "../../mcp/role-rules.ts";
+import { clockLine } from "../../mcp/round-status.ts";
+import { Round } from "../../mcp/round.ts";
+import { APP_TOOLS } from "../../mcp/tool-list.ts";
+import { paragraphs } from "../../mcp/tool.ts";
+import { boardText, statusText } from "../../mcp/tools/start-round.ts";
+import type { ModelProgress } from "../../workspace/api/model/progress.ts";
+import type { CallOptions } from "../../workspace/api/operation.ts";
+import { fenced } from "../../workspace/designs/fenced.ts";
+import type { ModelReply } from "../client/ask.ts";
+import { type Conversation, takeStep } from "../client/take-step.ts";
+import { callTool, type InterviewHost } from "./call-tool.ts";
+
+const UNDONE =
+  "The candidate has undone all that you drew in your last turn, because it was not what they said. Every result and question since that drawing is withdrawn. Do not draw it the same way again.";
+
+/** What one model has been told of a round. The log has all that matters, so a new chat can take over at any time. */
+export class ModelChat {
+  readonly #host: InterviewHost;
+  readonly #conversation: Conversation;
+  /** The number of events that the model knows. */
+  #position = 0;
+  /** The revision of the board that kata last showed it. */
+  #revision = "";
+  /** The errors of the current step that are for the user. */
+  readonly #failures: unknown[] = [];
+
+  constructor(host: InterviewHost) {
+    this.#host = host;
+    const tools = APP_TOOLS.map((tool) => ({
+      name: tool.name,
+      description: tool.description,
+      schema: listedSchema(tool),
+      run: (input: unknown) =>
+        callTool(host, tool, input).catch((error: unknown) => {
+          this.#failures.push(error);
+          return { text: "kata could not complete this call. The user knows.", isError: true };
+        }),
+    }));
+    const instructions = paragraphs(roleRules("interviewer", "app"), drawingGuide());
+    this.#conversation = { instructions, tools, messages: [] };
+  }
+
+  /** Whether only the candidate has acted since the model's last step. */
+  canCatchUp({ session }: Round): boolean {
+    return session.events
+      .slice(this.#position)
+      .every((it) => (it.kind === "turn" ? it.speaker === "candidate" : it.kind !== "handover"));
+  }
+
+  /** Tells the model what has happened without it. */
+  catchUp(round: Round): void {
+    this.tell(this.#position === 0 ? opening(round) : this.#news(round));
+    this.#revision = revisionOf(round.sheet.text);
+    this.#position = round.session.events.length;
+  }
+
+  /** Adds kata's words. Some chat templates refuse two messages of the user in a row. */
+  tell(text: string): void {
+    const { messages } = this.#conversation;
+    const last = messages.at(-1);
+    const unanswered = last?.role === "user" && typeof last.content === "string" && last.content;
+    if (unanswered !== false) messages.pop();
+    messages.push({ role: "user", content: paragraphs(unanswered, text) });
+  }
+
+  /** One request and its calls. Returns the round as they leave it. */
+  async step(options: CallOptions<ModelProgress>): Promise<{ reply: ModelReply; round: Round }> {
+    const reply = await takeStep(this.#host.ask, this.#conversation, options);
+    const failures = this.#failures.splice(0);
+    if (failures.length > 0) throw failures[0];
+    return { reply, round: await Round.read(this.#host, this.#host.appRound) };
+  }
+
+  /** Notes that the model's reply is in the log. */
+  markReplied({ session }: Round): void {
+    this.#position = session.events.findLastIndex(({ kind }) => kind === "turn") + 1;
+  }
+
+  #news(round: Round): string {
+    const { session, sheet } = round;
+    const events = session.events.slice(this.#position);
+    const isUndone = events.some(({ kind }) => kind === "rewound");
+    const isEdited =
+      revisionOf(sheet.text) !== this.#revision && !isAsAssistantLeftIt(session, sheet.text);
+    const messages = events.map(candidateText).filter(Boolean);
+    return paragraphs(
+      isUndone && `${UNDONE}\n${fenced(paragraphs(boardText(round), statusText(round)))}`,
+      isEdited && !isUndone && `The candidate has edited the board:\n${fenced(boardText(round))}`,
+      ...messages.map((text) => `The candidate says:\n${fenced(text)}`),
+      !session.isDone && clockLine(session),
+    );
+  }
+}
+
+/** What `start_round` tells an assistant, apart from the rules. */
+function opening(round: Round): string {
+  const { session } = round;
+  const transcript = transcriptOf(session).join("\n");
+  const last = session.events.findLast(
+    (it) => it.kind === "rewound" || (it.kind === "turn" && it.speaker === "interviewer"),
+  );
+  return paragraphs(
+    `kata has called start_round for you:\n${fenced(briefing(round))}`,
+    transcript !== "" && `The conversation so far:\n${fenced(transcript)}`,
+    last?.kind === "rewound" && UNDONE,
+    fenced(paragraphs(boardText(round), !session.isDone && statusText(round))),
+    !session.isDone &&
+      (transcript === "" ? "The interview begins." : "The interview resumes. It is your turn."),
+  );
+}
