@@ -1,4 +1,4 @@
-import { type ReactElement, useMemo, useState } from "react";
+import { type ReactElement, type ReactNode, useMemo, useState } from "react";
 import { Link } from "wouter";
 import type { Place, Way } from "../../../../graders/study/index.ts";
 import { Banner } from "../../../ui/parts/banner.tsx";
@@ -37,8 +37,11 @@ const OUTCOMES = {
 /** A round's report, and its design under load. */
 export function EndedRound({
   round: { id, events, sheetPath, state },
+  children,
 }: {
   readonly round: StoredRound;
+  /** Shown above the report. */
+  readonly children?: ReactNode;
 }): ReactElement {
   const { system } = events[0].setup;
   const page = useSystem(system);
@@ -104,6 +107,7 @@ export function EndedRound({
           <p>{OUTCOMES[state]}</p>
         </Banner>
       )}
+      {children}
       {friendResult === null && friendOpinion}
       <RatedReport
         session={session}

@@ -6,20 +6,20 @@ import { ADDRESS } from "../../../workspace/api/addresses.ts";
 import { ChoiceGroup } from "../../controls/choice-group.tsx";
 import { ErrorNotice } from "../../controls/error-notice.tsx";
 import { useAction, useWorkspace } from "../../data/use-workspace.ts";
+import { ModelNotice } from "../../model/model-notice.tsx";
+import { useModel } from "../../model/use-model.ts";
 import {
   type Choices,
   KataRound,
   RoundChoices,
 } from "../../whiteboard/interview/round-choices.tsx";
 
-const QUESTION = {
-  text: "Who interviews you?",
-  options: [
-    { value: "kata", label: "kata", hint: "Start now. It tests your design as you draw." },
-    { value: "friend", label: "A friend", hint: "Closest to the real thing. They need no setup." },
-    { value: "assistant", label: "Your AI assistant", hint: "You talk, and it draws for you." },
-  ],
-} as const;
+const INTERVIEWERS = [
+  { value: "model", label: "Your model", hint: "You chat here, and it draws for you." },
+  { value: "kata", label: "kata", hint: "Start now. It tests your design as you draw." },
+  { value: "friend", label: "A friend", hint: "Closest to the real thing. They need no setup." },
+  { value: "assistant", label: "Your AI assistant", hint: "You talk, and it draws for you." },
+] as const;
 
 interface Props {
   readonly slug: string;
@@ -34,18 +34,37 @@ interface Props {
 /** Starts a round with the interviewer of the user's choice. */
 export function InterviewerChoice(props: Props): ReactElement {
   const { slug, title, wanted, suggestedLevel, children } = props;
+  const hasModel = useModel() !== null;
+  const canConnect = useWorkspace().model !== undefined && !hasModel;
+  const options = INTERVIEWERS.filter(({ value }) => value !== "model" || hasModel);
   const [interviewer, setInterviewer] = useState(
-    QUESTION.options.find(({ value }) => value === wanted)?.value ?? "kata",
+    options.find(({ value }) => value === wanted)?.value ?? (hasModel ? "model" : "kata"),
   );
   const [, navigate] = useLocation();
-  const start = useAction(async ({ rounds }, choices: Choices) => {
+  const start = useAction(async ({ rounds, model }, choices: Choices) => {
     const role = interviewer === "friend" ? "friend" : "solo";
-    const { id } = await rounds.start({ ...choices, system: slug, role });
+    const setup = { ...choices, system: slug };
+    const { id } = await (interviewer === "model" && model !== undefined
+      ? model.startInterview(setup)
+      : rounds.start({ ...setup, role }));
     navigate(ADDRESS.round(id));
   });
   return (
     <Card padding="roomy" className="interviewer-choice">
-      <ChoiceGroup question={QUESTION} value={interviewer} onChange={setInterviewer} />
+      <ChoiceGroup
+        question={{ text: "Who interviews you?", options }}
+        value={interviewer}
+        onChange={setInterviewer}
+      />
+      {interviewer === "model" && (
+        <>
+          <p>
+            Explain your design in your own words. Your model asks, listens and draws, and kata
+            tests the design and scores it. The clock stops while you wait for a reply.
+          </p>
+          <ModelNotice sends="Your messages and board" />
+        </>
+      )}
       {interviewer === "kata" && <KataRound />}
       {interviewer === "friend" && (
         <p>
@@ -65,6 +84,11 @@ export function InterviewerChoice(props: Props): ReactElement {
         >
           {children}
         </RoundChoices>
+      )}
+      {canConnect && interviewer === "assistant" && (
+        <p>
+          Or chat beside the board: <Link href={ADDRESS.model}>connect your own model</Link>.
+        </p>
       )}
       <ErrorNotice error={start.error} />
     </Card>

@@ -1,8 +1,10 @@
 import type { ReactElement } from "react";
+import { Button } from "../../../ui/parts/button.tsx";
 import type { StoredRound } from "../../../workspace/api/rounds.ts";
 import { ErrorNotice } from "../../controls/error-notice.tsx";
 import { SaveStatus } from "../../controls/save-status.tsx";
 import { useSyncedFile } from "../../data/use-synced-file.ts";
+import { useModel } from "../../model/use-model.ts";
 import { ROUND_VIEWS } from "../../whiteboard/interview/round-views.ts";
 import { WhiteboardView } from "../../whiteboard/whiteboard-view.tsx";
 import { ReportPending } from "./report-pending.tsx";
@@ -16,11 +18,18 @@ export function RunningRound({ round }: { readonly round: StoredRound }): ReactE
   const file = useSyncedFile(round.sheetPath, page.markdown);
   const sheet = useFileSheet(file);
   const { live, isEnding, error } = useLoggedRound(round.id, page.system, file);
+  const wasLedByModel = round.events.some((it) => it.kind === "handover" && it.isInApp === true);
+  const canHandBack = useModel() !== null && wasLedByModel && !isEnding;
   if (live === undefined) return <ErrorNotice error={error} />;
   return (
     <WhiteboardView page={page} roundViews={ROUND_VIEWS} sheet={sheet} live={live}>
       <title>{`Mock interview: ${page.system.title} · kata`}</title>
       <SaveStatus file={file} />
+      {canHandBack && (
+        <Button variant="quiet" size="small" onClick={() => live.handToModel()}>
+          Continue with your model
+        </Button>
+      )}
       <Floating>
         {isEnding && error === undefined && <ReportPending />}
         <ErrorNotice error={error} />

@@ -33,7 +33,7 @@ export function InterviewerColumn({ live, send, setCardSlot }: Props): ReactElem
   }, [live, picked]);
   return (
     <section className="interviewer review-column" aria-label="Interview">
-      <RoundClock live={live} send={send}>
+      <RoundClock live={live}>
         <Button
           size="small"
           variant="quiet"

@@ -20,7 +20,7 @@ import {
 const DEBOUNCE_MS = 6000;
 /** Interviewer messages at most this far apart are shown together. */
 const MESSAGE_GROUP_MS = 1000;
-const QUESTIONS: readonly SessionEvent["kind"][] = ["probe", "figure", "follow-up"];
+const QUESTIONS: readonly SessionEvent["kind"][] = ["probe", "figure", "follow-up", "handover"];
 
 export interface Turn extends Omit<Speech, "tone"> {
   readonly tone: Speech["tone"] | "candidate" | "outcome";
@@ -174,6 +174,14 @@ export class LiveRound {
     const { session } = this;
     session.apply({ kind: "snapshot", of: "final", text, at: session.at });
     this.#keep(session.events);
+  }
+
+  /** Stops kata's own interviewer, and lets the user's model go on. */
+  handToModel(): void {
+    const at = Math.round(this.elapsedMs);
+    this.stop();
+    this.session.apply({ kind: "handover", to: "assistant", isInApp: true, at });
+    this.#keep(this.session.events);
   }
 
   stop(): void {

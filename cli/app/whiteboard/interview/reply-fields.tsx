@@ -10,7 +10,7 @@ import {
   type Session,
 } from "../../../../graders/rounds/index.ts";
 import { Button } from "../../../ui/parts/button.tsx";
-import { readStored, store } from "../../data/browser-storage.ts";
+import { useDraft } from "./use-draft.ts";
 import type { Round } from "./use-round.ts";
 
 interface Props extends Pick<Round, "send"> {
@@ -120,12 +120,7 @@ export function NumberField({ field, send }: Pick<Props, "send"> & { field: Fiel
 /** A free-text field. kata stores the text for the report without interpreting it. Drafts survive a reload. */
 export function WordsField(props: Props & { readonly label: string }): ReactElement {
   const { session, send, isOpened, label } = props;
-  const draftKey = `kata-draft:${session.setup.system}:${session.setup.seed}`;
-  const [draft, setDraft] = useState(() => readStored(draftKey) ?? "");
-  const keepDraft = (text: string): void => {
-    setDraft(text);
-    store(draftKey, text || undefined);
-  };
+  const [draft, keepDraft] = useDraft(session);
   const submit = (): void => {
     if (draft.trim() !== "") send({ kind: "note", text: draft.trim() });
     keepDraft("");

@@ -1,27 +1,27 @@
 import { type ReactElement, type ReactNode, useEffect, useReducer } from "react";
-import { clockText, titleOf } from "../../../../graders/rounds/index.ts";
+import { clockText, type Command, titleOf } from "../../../../graders/rounds/index.ts";
 import { Button } from "../../../ui/parts/button.tsx";
-import { ConfirmButton } from "../../controls/confirm-button.tsx";
 import { IconButton } from "../../controls/icon.tsx";
+import { EndButton } from "./end-button.tsx";
 import type { LiveRound } from "./live-round.ts";
-import type { Round } from "./use-round.ts";
 
 const TICK_MS = 1000;
 
-interface Props extends Pick<Round, "send"> {
+interface Props {
   readonly live: LiveRound;
   /** More buttons. */
   readonly children: ReactNode;
 }
 
 /** The time that is left, and the buttons that change it. */
-export function RoundClock({ live, send, children }: Props): ReactElement {
+export function RoundClock({ live, children }: Props): ReactElement {
   const [, tick] = useReducer((count: number) => count + 1, 0);
   useEffect(() => {
     const timer = setInterval(tick, TICK_MS);
     return () => clearInterval(timer);
   }, []);
   const { section, visit, totalMs, isAssisted, isPaused, isInLastSection } = live.session;
+  const send = (command: Command): void => live.send(command);
   const leftMs = (isAssisted ? totalMs : visit.until) - live.elapsedMs;
   return (
     <header>
@@ -54,17 +54,7 @@ export function RoundClock({ live, send, children }: Props): ReactElement {
       )}
       <div className="row">
         {children}
-        {!isAssisted && (
-          <ConfirmButton
-            size="small"
-            question="End the interview?"
-            consequence="You get your report, and cannot go on with this interview."
-            action="End the interview"
-            onConfirm={() => send({ kind: "done" })}
-          >
-            End
-          </ConfirmButton>
-        )}
+        {!isAssisted && <EndButton onEnd={() => send({ kind: "done" })} />}
       </div>
     </header>
   );

@@ -1,0 +1,56 @@
+import { type ReactElement, useEffect, useMemo, useState } from "react";
+import { latestDrawing, resumeSession } from "../../../../graders/rounds/index.ts";
+import type { StoredRound } from "../../../workspace/api/rounds.ts";
+import { ErrorNotice } from "../../controls/error-notice.tsx";
+import { Floating } from "../../controls/floating.tsx";
+import { SaveStatus } from "../../controls/save-status.tsx";
+import { useSyncedFile } from "../../data/use-synced-file.ts";
+import { useAction } from "../../data/use-workspace.ts";
+import { ChatColumn } from "../../model/interview/chat-column.tsx";
+import { ModelRoundContext } from "../../model/interview/model-round-context.ts";
+import { newPartsOf } from "../../model/interview/new-parts-of.ts";
+import { NewParts } from "../../whiteboard/canvas/new-parts.ts";
+import { LiveRound } from "../../whiteboard/interview/live-round.ts";
+import { ROUND_VIEWS } from "../../whiteboard/interview/round-views.ts";
+import { WhiteboardView } from "../../whiteboard/whiteboard-view.tsx";
+import { ReportPending } from "./report-pending.tsx";
+import { useFileSheet } from "./use-file-sheet.ts";
+import { useSystem } from "./use-system.ts";
+
+const VIEWS = { ...ROUND_VIEWS, Column: ChatColumn };
+
+/** A round that the user's model leads, in a chat beside the board. Both can edit the board. */
+export function ModelRound({
+  round: { id, events, sheetPath },
+}: {
+  readonly round: StoredRound;
+}): ReactElement {
+  const page = useSystem(events[0].setup.system);
+  const file = useSyncedFile(sheetPath, page.markdown);
+  const sheet = useFileSheet(file);
+  const [live] = useState(() => new LiveRound(page.system, events, () => {}));
+  useEffect(() => live.follow(events), [live, events]);
+  const session = useMemo(() => resumeSession(page.system, events), [page, events]);
+  const drawing = useMemo(() => latestDrawing(session, sheet.text), [session, sheet.text]);
+  const newParts = useMemo(
+    () => newPartsOf(drawing?.before ?? sheet.text, sheet.text),
+    [drawing, sheet.text],
+  );
+  // kata may have stopped between the interview's end and its report.
+  const { mutate: finish, error } = useAction(({ rounds }) => rounds.finish({ id }));
+  useEffect(() => (session.isDone ? finish() : undefined), [session.isDone, finish]);
+  return (
+    <ModelRoundContext value={{ id, session, file, drawing }}>
+      <NewParts value={newParts}>
+        <WhiteboardView page={page} roundViews={VIEWS} sheet={sheet} live={live}>
+          <title>{`Mock interview: ${page.system.title} · kata`}</title>
+          <SaveStatus file={file} />
+          <Floating>
+            {session.isDone && error === null && <ReportPending />}
+            <ErrorNotice error={error} />
+          </Floating>
+        </WhiteboardView>
+      </NewParts>
+    </ModelRoundContext>
+  );
+}
