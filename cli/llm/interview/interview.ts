@@ -46,8 +46,13 @@ export class Interview {
     await (await this.#read()).log([{ kind: "handover", to: "assistant", isInApp: true }]);
   }
 
-  async log(event: UntimedEvent): Promise<void> {
-    await (await Round.underWay(this.#host)).log([event]);
+  async pause(isPaused: boolean): Promise<void> {
+    await (await Round.underWay(this.#host)).log([{ kind: isPaused ? "paused" : "continued" }]);
+  }
+
+  async leave(): Promise<void> {
+    const round = await Round.underWay(this.#host);
+    await round.log([...sectionReached(round), { kind: "handover", to: "kata" }]);
   }
 
   /** @throws KataError `round-moved-on` */
@@ -145,6 +150,14 @@ export class Interview {
   #read(): Promise<Round> {
     return Round.read(this.#host, this.#host.appRound);
   }
+}
+
+/** A model keeps to no sections, so kata's interviewer would begin again at the requirements. */
+function sectionReached({ session, sheet }: Round): UntimedEvent[] {
+  if (sheet.isBlank("diagram")) return [];
+  const id = session.snapshots.has("own") ? "deepDive" : "highLevel";
+  const isAhead = session.plan.findIndex((it) => it.id === id) > session.current;
+  return isAhead ? [{ kind: "section", id }] : [];
 }
 
 function unusable(why: string): KataError {

@@ -3,7 +3,7 @@ import { describe, expect, test } from "vitest";
 import { PRESENTATION, SHORTENER_DICTATION } from "../../../graders/fixtures/dictated-shortener.ts";
 import { SHORTENER } from "../../../graders/fixtures/round-sheets.ts";
 import { KataError } from "../../../graders/model/index.ts";
-import { assistedTime, revisionOf } from "../../../graders/rounds/index.ts";
+import { assistedTime, revisionOf, speechFor } from "../../../graders/rounds/index.ts";
 import { Assistant } from "../../dev/e2e/assistant.ts";
 import { testWorkspace } from "../../dev/e2e/test-workspace.ts";
 import type { Workspace } from "../../workspace/api/workspace.ts";
@@ -225,6 +225,22 @@ describe("stopping and resuming", () => {
     expect(minutes()).toBe(3);
     await api.dismissInterviewer({ id });
     expect(session()).toMatchObject({ at: 3 * MINUTE_MS, isAssisted: false });
+  });
+
+  test("kata's interviewer goes on with the open question, and the model can return", async () => {
+    const { api, id, model, session, workspace, lastMessage } = await questioned();
+    await api.dismissInterviewer({ id });
+    const left = session();
+    expect(left.section.id).toBe("deepDive");
+    expect(speechFor(left, left.events.at(-1)!).at(-1)?.text).toBe(left.open?.probe.ask);
+    const events = [
+      { kind: "note", text: "A note for kata.", at: 1 },
+      { kind: "handover", to: "assistant", isInApp: true, at: 2 },
+    ] as const;
+    await workspace.rounds.log({ id, position: left.events.length, events });
+    model.will("Welcome back.");
+    await api.awaitInterviewer({ id });
+    expect(lastMessage()).toMatch(/A note for kata[^]*Question 1\.[^]*resumes/);
   });
 
   test("the model and an assistant never lead at once", async () => {

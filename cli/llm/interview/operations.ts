@@ -40,11 +40,9 @@ export function interviewOperations(
     ),
     undoDrawing: checked(ById, ({ id }) => exclusively(id, (it) => it.undoDrawing())),
     pauseInterview: checked(ById.extend({ isPaused: z.boolean() }), ({ id, isPaused }) =>
-      exclusively(id, (it) => it.log({ kind: isPaused ? "paused" : "continued" })),
+      exclusively(id, (it) => it.pause(isPaused)),
     ),
-    dismissInterviewer: checked(ById, ({ id }) =>
-      exclusively(id, (it) => it.log({ kind: "handover", to: "kata" })),
-    ),
+    dismissInterviewer: checked(ById, ({ id }) => exclusively(id, (it) => it.leave())),
     endInterview: checked(ById, ({ id }) => exclusively(id, (it) => it.end())),
     rateInterview: checked(ById, ({ id }, options) => exclusively(id, (it) => it.rate(options))),
   };

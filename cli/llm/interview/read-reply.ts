@@ -14,7 +14,9 @@ interface Reply {
 
 /** @param lastQuestion the number of the last question that kata has handed out */
 export function readReply(written: string, lastQuestion: number): Reply {
-  const spoken = withoutControls(written).replace(REASONING, "");
+  const spoken = withoutControls(written)
+    .replace(REASONING, "")
+    .replace(/\p{Bidi_Control}/gu, "");
   const [mark] = spoken.matchAll(QUESTION_MARK);
   const stated = mark && Number(mark[1]);
   return {
