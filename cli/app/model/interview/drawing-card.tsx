@@ -31,7 +31,7 @@ export function DrawingCard({ drawing: { drawn, takenBack, before }, onUndo }: P
           <span className="soft">To undo it, first undo your own edit.</span>
         ) : (
           <>
-            <span className="soft">Not what you said? Undo is free.</span>
+            <span className="soft">Undoing costs nothing.</span>
             <Button size="small" aria-label="Undo the drawing" onClick={onUndo}>
               Undo
             </Button>

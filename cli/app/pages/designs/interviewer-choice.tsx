@@ -15,7 +15,7 @@ import {
 } from "../../whiteboard/interview/round-choices.tsx";
 
 const INTERVIEWERS = [
-  { value: "model", label: "Your model", hint: "You chat here, and it draws for you." },
+  { value: "model", label: "Your model", hint: "Chat here, and it draws." },
   { value: "kata", label: "kata", hint: "Start now. It tests your design as you draw." },
   { value: "friend", label: "A friend", hint: "Closest to the real thing. They need no setup." },
   { value: "assistant", label: "Your AI assistant", hint: "You talk, and it draws for you." },
@@ -58,10 +58,7 @@ export function InterviewerChoice(props: Props): ReactElement {
       />
       {interviewer === "model" && (
         <>
-          <p>
-            Explain your design in your own words. Your model asks, listens and draws, and kata
-            tests the design and scores it. The clock stops while you wait for a reply.
-          </p>
+          <p>kata scores the design. Waiting costs no time.</p>
           <ModelNotice sends="Your messages and board" />
         </>
       )}
