@@ -9,7 +9,7 @@ import { askFor } from "../client/ask-for.ts";
 import type { ModelHost } from "../client/model-host.ts";
 import { designPrompt } from "./design-prompt.ts";
 import { openDesign } from "./open-design.ts";
-import { plainText } from "./plain-text.ts";
+import { plainText } from "../client/plain-text.ts";
 
 const RESPOND = {
   name: "respond",

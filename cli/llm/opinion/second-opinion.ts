@@ -14,7 +14,7 @@ import type { ModelHost } from "../client/model-host.ts";
 import { designLines } from "./design-lines.ts";
 import { designPrompt } from "./design-prompt.ts";
 import { openDesign } from "./open-design.ts";
-import { plainText } from "./plain-text.ts";
+import { plainText } from "../client/plain-text.ts";
 
 const MAX_CONCERNS = 2;
 

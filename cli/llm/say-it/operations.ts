@@ -3,7 +3,6 @@ import { MAX_BYTES } from "../../../graders/model/index.ts";
 import { checked } from "../../workspace/adapter/checked.ts";
 import type { SayItApi } from "../../workspace/api/model/say-it.ts";
 import type { ModelHost } from "../client/model-host.ts";
-import { translate } from "./translate.ts";
 
 /** About 1,700 words, which is also the most that a turn of an interview has. */
 const MAX_CHARACTERS = 10_000;
@@ -25,6 +24,7 @@ export function sayItOperations({ workspace, ask }: ModelHost): SayItApi {
         system: said.system,
         audience: "candidate",
       });
+      const { translate } = await import("./translate.ts");
       return await translate(ask, system, said, options);
     }),
   };

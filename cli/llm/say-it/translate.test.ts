@@ -59,3 +59,9 @@ test("a model that only talks, or sends nonsense, gives an error after three req
   await expect(translation).rejects.toMatchObject({ code: "model-reply-unusable" });
   expect(requests).toHaveLength(3);
 });
+
+test("the model's reasons arrive as one plain line", async () => {
+  const unexpressed = [{ quote: words, why: "Which\u001b\u202e\nkey?" }];
+  const { translation } = saying(words, { propose: { unexpressed } });
+  expect((await translation).unexpressed).toEqual([{ quote: words, why: "Which key?" }]);
+});

@@ -14,8 +14,10 @@ import { bulletList, paragraphs } from "../../mcp/tool.ts";
 import type { ModelProgress } from "../../workspace/api/model/progress.ts";
 import type { Said } from "../../workspace/api/model/say-it.ts";
 import type { CallOptions } from "../../workspace/api/operation.ts";
+import { fenced } from "../../workspace/designs/fenced.ts";
 import { askFor } from "../client/ask-for.ts";
 import type { Ask } from "../client/ask.ts";
+import { plainText } from "../client/plain-text.ts";
 
 const PROPOSE = {
   name: "propose",
@@ -53,7 +55,8 @@ export async function translate(
     tool: PROPOSE,
     read,
   };
-  return await askFor(ask, question, options);
+  const { unexpressed = [], ...edits } = await askFor(ask, question, options);
+  return { ...edits, unexpressed: unexpressed.map((it) => ({ ...it, why: plainText(it.why) })) };
 }
 
 function instructions(): string {
@@ -78,5 +81,5 @@ function promptOf(system: System, { sheet, words, diagram }: Said): string {
     numberedDesign(system, sheet),
     diagram !== undefined && `The user is looking at: ${diagram}`,
   );
-  return `<design>\n${design}\n</design>\n\n<words>\n${words}\n</words>`;
+  return paragraphs("The design:", fenced(design), "The user's words:", fenced(words));
 }

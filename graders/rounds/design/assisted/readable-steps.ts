@@ -98,7 +98,8 @@ export function readSteps(system: System, sheet: string, diagram: Diagram): Read
     const words = note || readingAt(place, step).ignored.join(" ");
     const remark = meaningfulWords(words).length > 0 ? ` (${unescaped(words)})` : "";
     const sentence = `${parts.map(partWords).join(" + ")}${ownCase(place)}${remark}`;
-    return { from, to, sentence, comment: note && remark && unescaped(note) };
+    const hasComment = note !== "" && remark !== "" && !step.isReply;
+    return { from, to, sentence, comment: hasComment ? unescaped(note) : "" };
   });
 }
 
@@ -113,7 +114,7 @@ function ownCase(place: StepPlace): string {
   const block = place.at.frames.findLast(({ keyword }) => ["alt", "else", "opt"].includes(keyword));
   const isWorded =
     timing.has("miss") || (timing.has("branch") && !timing.get("branch")?.includes("[]"));
-  return !block?.label || isWorded ? "" : `, in the case “${block.label}”`;
+  return !block?.label || isWorded ? "" : `, in the case “${block.label.replace("[]", "").trim()}”`;
 }
 
 function partWords({ part, verb, clauses }: SentencePart): string {

@@ -25,8 +25,8 @@ export function otherChanges(
   for (const box of boxes) {
     const [was, now] = [drawn.renamed, drawn.sheet].map((sheet) => rowOf(sheet, box.name));
     if (was?.cells === now?.cells) continue;
-    const kind = now === undefined || now.kind === was?.kind ? "" : `, ${now.kind}`;
-    others.push(`${was === undefined ? "New box" : "Box"}: ${boxWords(box)}${kind}`);
+    const kind = now === undefined || now.kind === was?.kind ? "" : `, of the kind ${now.kind}`;
+    others.push(`${was === undefined ? "New box: " : ""}${boxWords(box)}${kind}`);
     names.push(box.name);
   }
   for (const [part, lines] of drawn.parts) {

@@ -1,4 +1,3 @@
-import { withoutControls } from "../../../model/index.ts";
 import { type ChangedFlow, changedFlows } from "./changed-flows.ts";
 import { drawChanges } from "./draw-changes.ts";
 import { type Change, quotedPassages } from "./group-edits.ts";
@@ -9,7 +8,6 @@ import type { Proposal, ProposedFlow, UnusedWords } from "./proposal.ts";
 import { readTranslation, type ReadTranslation, type Translated } from "./read-translation.ts";
 
 const ALPHABET = "abcdefghijklmnopqrstuvwxyz";
-const MAX_REASON_LENGTH = 200;
 
 /** Pure. @param leftOut the letters of the changes that the user does not want */
 export function proposalOf(translated: Translated, leftOut: readonly string[] = []): Proposal {
@@ -85,10 +83,8 @@ function unusedWords(
         : `kata refused what your model made of this: ${refused}.`;
     add(change.passages, { by: "kata", text });
   }
-  for (const { quote, why } of translation.unexpressed ?? []) {
-    const text = withoutControls(why).slice(0, MAX_REASON_LENGTH);
-    add(quotedPassages(session, words, quote), { by: "model", text });
-  }
+  for (const { quote, why } of translation.unexpressed ?? [])
+    add(quotedPassages(session, words, quote), { by: "model", text: why });
   const used = offered.flatMap(({ passages }) => passages);
   add(without(words, sentencePassages(words), used));
   return unused.toSorted((a, b) => a.start - b.start);
