@@ -48,6 +48,8 @@ function send(
     const outgoing = (url.protocol === "https:" ? httpsRequest : httpRequest)(url, {
       method,
       headers: Object.fromEntries(new Headers(headers)),
+      // llama.cpp closes a connection after a stream, just as the next request would reuse it.
+      agent: false,
       timeout: silenceMs,
       signal: signal ?? undefined,
     });
