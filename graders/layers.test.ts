@@ -92,7 +92,7 @@ const MAY_IMPORT = {
   "cli/app/site/*.test.ts": "cli/app/site/* graders/* node:* vitest fast-check",
   "cli/app/whiteboard/([a-z-]+|guide/guide).test.ts":
     "cli/app/whiteboard/* cli/ui/worksheet/* graders/* vitest fast-check react @testing-library/react",
-  "cli/app/pages/(walk-through/(answer-pages|level/level-page)|search/search-page).test.ts":
+  "cli/app/pages/(walk-through/(answer-pages|level/level-page)|search/search-page|model/model-page).test.ts":
     "cli/* graders/* vitest @testing-library/react",
   "cli/app/(controls/confirm-button|model/(opinion/opinion|say-it/say-it)|whiteboard/review/answers|shell/deferred-router|pages/katas/use-attempt|pages/designs/(answer-link|compare/use-own-sheet|use-first-design|unseen-gate)).test.ts":
     "cli/* graders/* vitest react wouter @testing-library/react @tanstack/react-query",

@@ -70,6 +70,13 @@ export const SECTIONS: readonly Section[] = [
     isListed: ({ storage }) => storage !== undefined,
   },
   {
+    label: "Model",
+    icon: "gpu",
+    roots: [ADDRESS.model],
+    Routes: onFirstUse(async () => (await import("../pages/model/routes.tsx")).Routes),
+    isListed: ({ model }) => model !== undefined,
+  },
+  {
     label: "Manual",
     icon: "manual",
     roots: [ADDRESS.manual],

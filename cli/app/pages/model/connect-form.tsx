@@ -1,0 +1,53 @@
+import { type ReactElement, useState } from "react";
+import { Button } from "../../../ui/parts/button.tsx";
+import { Card } from "../../../ui/parts/card.tsx";
+import type { Endpoint } from "../../../workspace/api/model/connection.ts";
+import { ChoiceGroup } from "../../controls/choice-group.tsx";
+import { type ConnectProps, KeyAndModel } from "./key-and-model.tsx";
+import { COMPATIBLE_ADDRESSES, PROVIDER_ADDRESSES, PROVIDER_QUESTION } from "./providers.ts";
+import { VerbatimField } from "./verbatim-field.tsx";
+
+export function ConnectForm(props: ConnectProps): ReactElement {
+  const { settings } = props;
+  const [endpoint, setEndpoint] = useState<Endpoint | null>(settings);
+  return (
+    <Card>
+      <ChoiceGroup
+        question={PROVIDER_QUESTION}
+        value={endpoint?.provider}
+        onChange={(provider) => {
+          const isPresent = provider === settings?.provider;
+          setEndpoint(isPresent ? settings : { provider, address: PROVIDER_ADDRESSES[provider] });
+        }}
+      />
+      {endpoint?.provider === "compatible" && (
+        <AddressField
+          address={endpoint.address}
+          onChange={(address) => setEndpoint({ provider: "compatible", address })}
+        />
+      )}
+      {endpoint === null ? (
+        <p className="soft">kata sends nothing until you list or test a model.</p>
+      ) : (
+        // Another address starts with empty fields, so a key that was typed does not go to it.
+        <KeyAndModel
+          key={`${endpoint.provider} ${endpoint.address}`}
+          endpoint={{ provider: endpoint.provider, address: endpoint.address }}
+          {...props}
+        />
+      )}
+    </Card>
+  );
+}
+
+function AddressField(props: { address: string; onChange: (to: string) => void }): ReactElement {
+  return (
+    <VerbatimField label="Address" inputMode="url" value={props.address} onText={props.onChange}>
+      {Object.entries(COMPATIBLE_ADDRESSES).map(([name, address]) => (
+        <Button key={name} onClick={() => props.onChange(address)}>
+          {name}
+        </Button>
+      ))}
+    </VerbatimField>
+  );
+}

@@ -1,0 +1,56 @@
+import { type ReactElement, useRef, useState } from "react";
+import { PageHeader } from "../../../ui/parts/page-header.tsx";
+import type { ConnectionApi, TestResult } from "../../../workspace/api/model/connection.ts";
+import { ErrorNotice } from "../../controls/error-notice.tsx";
+import { useData } from "../../data/use-workspace.ts";
+import { MODEL_KEY } from "../../model/use-model.ts";
+import { ConnectForm } from "./connect-form.tsx";
+import { ConnectionCard } from "./connection-card.tsx";
+import { ModelFeatures } from "./model-features.tsx";
+import { UsageCard } from "./usage-card.tsx";
+
+export function ModelPage({ api }: { readonly api: ConnectionApi }): ReactElement {
+  // This page repairs a damaged file, so it must still show.
+  const stored = useData([...MODEL_KEY, "settings"], () => api.settings().catch(asValue));
+  const usage = useData([...MODEL_KEY, "usage"], () => api.usage().catch(asValue));
+  const [isChanging, setChanging] = useState(false);
+  const [result, setResult] = useState<TestResult>();
+  const title = useRef<HTMLHeadingElement>(null);
+  const settings = stored instanceof Error ? null : stored;
+  const isConnected = settings !== null && settings.keyPlace !== "forgotten";
+
+  /** The button that had the focus goes away with its card. */
+  function show(view: "form" | "connection", tested?: TestResult): void {
+    setChanging(view === "form");
+    setResult(tested);
+    title.current?.focus();
+  }
+
+  return (
+    <div className="page narrow model-page">
+      <PageHeader title="Your model" lead="It is optional, and never grades." titleRef={title} />
+      {stored instanceof Error && <ErrorNotice error={stored} />}
+      {!isChanging && <ModelFeatures />}
+      {isConnected && !isChanging ? (
+        <ConnectionCard
+          settings={settings}
+          result={result}
+          onResult={setResult}
+          onChange={() => show("form")}
+          onDisconnected={() => show("connection")}
+        />
+      ) : (
+        <ConnectForm
+          settings={settings}
+          onConnected={(tested) => show("connection", tested)}
+          onCancel={isConnected ? () => show("connection") : undefined}
+        />
+      )}
+      <UsageCard usage={usage} isOpen={isConnected && !isChanging} />
+    </div>
+  );
+}
+
+function asValue(error: unknown): Error {
+  return error as Error;
+}
