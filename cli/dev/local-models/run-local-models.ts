@@ -29,8 +29,12 @@ for (const [name, start, program] of SERVERS) {
   try {
     writeFileSync(join(folder, `${MODEL}.gguf`), wiredModel());
     const { address, stop } = await start(program, folder);
-    console.log(name);
-    await check(address, folder).finally(stop);
+    process.stdout.write(`${name}\n`);
+    try {
+      await check(address, folder);
+    } finally {
+      await stop();
+    }
   } finally {
     removeScratchFolder(folder);
   }
@@ -92,5 +96,6 @@ async function plainAnswer(address: string, messages: readonly Message[]): Promi
 }
 
 function report(step: string, result: unknown): void {
-  console.log(`  ok  ${step}: ${typeof result === "string" ? result : JSON.stringify(result)}`);
+  const shown = typeof result === "string" ? result : JSON.stringify(result);
+  process.stdout.write(`  ok  ${step}: ${shown}\n`);
 }

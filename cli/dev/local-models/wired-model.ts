@@ -83,7 +83,7 @@ function tensors(): Record<string, Tensor> {
   const embedding = filled(0, WIDTH, VOCABULARY.length);
   const output = filled(0, WIDTH, VOCABULARY.length);
   const links = CHAINS.flatMap((chain) =>
-    chain.slice(1).map((to, at) => ({ from: chain[at]!, to })),
+    chain.slice(1).map((to, at) => ({ from: chain[at] ?? END, to })),
   );
   for (const [channel, { from, to }] of links.entries()) {
     embedding.weights[idOf(from) * WIDTH + channel] = 1;
