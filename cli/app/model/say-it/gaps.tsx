@@ -1,4 +1,4 @@
-import type { ReactNode } from "react";
+import type { ReactElement, ReactNode } from "react";
 import type { Proposal } from "../../../../graders/rounds/index.ts";
 import { withCode } from "../../../ui/markdown/with-code.tsx";
 
@@ -7,36 +7,53 @@ interface Props extends Pick<Proposal, "unused" | "blanks"> {
 }
 
 /** What the user said that no change holds, and what the changes need that the user did not say. */
-export function Gaps({ words, unused, blanks }: Props): ReactNode {
-  if (unused.length === 0 && blanks.length === 0) return null;
+export function Gaps({ words, unused, blanks }: Props): ReactElement {
+  const remarks = unused.filter(({ isRemark }) => isRemark === true);
+  const unexpressed = unused.filter((it) => !remarks.includes(it));
   return (
-    <div className="proposal-gaps" tabIndex={0}>
-      {unused.length > 0 && (
-        <>
-          <h4>
-            Could not be expressed <small>not saved, not graded</small>
-          </h4>
-          <ul>
-            {unused.map(({ start, end, why }) => (
-              <li key={start}>
-                <q translate="no">{words.slice(start, end)}</q>
-                {why?.by === "model" && <small>Your model says: {why.text}</small>}
-                {why?.by === "kata" && <small>{withCode(why.text)}</small>}
-              </li>
-            ))}
-          </ul>
-        </>
+    <>
+      {unexpressed.length + blanks.length > 0 && (
+        <div className="proposal-gaps" tabIndex={0}>
+          {unexpressed.length > 0 && (
+            <>
+              <h4>
+                Could not be expressed <small>not saved, not graded</small>
+              </h4>
+              {listOf(words, unexpressed)}
+            </>
+          )}
+          {blanks.length > 0 && (
+            <>
+              <h4>Left blank</h4>
+              <ul>
+                {blanks.map((it, at) => (
+                  <li key={at}>{withCode(it)}</li>
+                ))}
+              </ul>
+            </>
+          )}
+        </div>
       )}
-      {blanks.length > 0 && (
-        <>
-          <h4>Left blank</h4>
-          <ul>
-            {blanks.map((it, at) => (
-              <li key={at}>{withCode(it)}</li>
-            ))}
-          </ul>
-        </>
+      {remarks.length > 0 && (
+        <details className="soft">
+          <summary>Reasons and remarks are not saved ({remarks.length})</summary>
+          {listOf(words, remarks)}
+        </details>
       )}
-    </div>
+    </>
+  );
+}
+
+function listOf(words: string, unused: Proposal["unused"]): ReactNode {
+  return (
+    <ul>
+      {unused.map(({ start, end, why }) => (
+        <li key={start}>
+          <q translate="no">{words.slice(start, end)}</q>
+          {why?.by === "model" && <small>Your model says: {why.text}</small>}
+          {why?.by === "kata" && <small>{withCode(why.text)}</small>}
+        </li>
+      ))}
+    </ul>
   );
 }

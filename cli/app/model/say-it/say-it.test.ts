@@ -218,3 +218,11 @@ test("there is no field before the scope is agreed, nor while an assistant leads
   act(() => live.follow([...events, { kind: "handover", to: "assistant", at: live.session.at }]));
   expect(textOf(".say-it")).toBe("");
 });
+
+test("a reason is set apart from what could not be expressed", async () => {
+  await open();
+  await say(`${GUARD} ${WISH}`);
+  await answer({ paths: [GUARDED], remarks: [WISH] });
+  expect(textsOf(".proposal details q")).toEqual([WISH]);
+  expect(textOf(".proposal")).not.toContain("Could not be expressed");
+});

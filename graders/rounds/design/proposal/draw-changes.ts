@@ -103,10 +103,11 @@ function withNewName(sheet: string, from: string, to: string): string {
 function editedPaths(sheet: string, changes: readonly Change[]): DrawnChanges["paths"] {
   const { diagrams } = readBoard(sheet);
   const edits = changes.flatMap((change) =>
-    (change.edits.paths ?? []).map(({ request, steps, ...place }) => ({
-      ...place,
-      target: request,
-      lines: linesOf(steps.join("\n")).filter((it) => it !== "sequenceDiagram"),
+    (change.edits.paths ?? []).map((path) => ({
+      ...path,
+      target: path.request,
+      position: change.positionOf(path),
+      lines: linesOf(path.steps.join("\n")).filter((it) => it !== "sequenceDiagram"),
       change,
     })),
   );
@@ -118,10 +119,11 @@ function editedPaths(sheet: string, changes: readonly Change[]): DrawnChanges["p
 
 function editedParts(sheet: string, changes: readonly Change[]): DrawnChanges["parts"] {
   const edits = changes.flatMap((change) =>
-    (change.edits.parts ?? []).map(({ part, text, ...place }) => ({
-      ...place,
-      target: part,
-      lines: linesOf(text),
+    (change.edits.parts ?? []).map((part) => ({
+      ...part,
+      target: part.part,
+      position: change.positionOf(part),
+      lines: linesOf(part.text),
       change,
     })),
   );
@@ -129,12 +131,12 @@ function editedParts(sheet: string, changes: readonly Change[]): DrawnChanges["p
 }
 
 function editEach<Target>(
-  edits: readonly (LineEdit<Change> & { readonly target: Target })[],
+  edits: readonly (LineEdit<Change> & { readonly target: Target; readonly position: number })[],
   listed: (target: Target) => string[],
 ): Map<Target, EditedLine<Change>[]> {
   const edited = new Map<Target, EditedLine<Change>[]>();
   for (const target of new Set(edits.map((it) => it.target))) {
-    const own = edits.filter((it) => it.target === target);
+    const own = edits.filter((it) => it.target === target).sort((a, b) => a.position - b.position);
     edited.set(target, editListedLines(listed(target), own));
   }
   return edited;

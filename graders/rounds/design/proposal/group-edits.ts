@@ -5,12 +5,14 @@ import { findPassages, joined, overlaps, sentencePassages } from "./passages.ts"
 import type { Passage } from "./proposal.ts";
 import type { Translation } from "./translation.ts";
 
-export type Edits = Omit<Translation, "unexpressed">;
+export type Edits = Omit<Translation, "unexpressed" | "remarks">;
 
 /** The edits that come from the same sentences. */
 export interface Change {
   readonly passages: readonly Passage[];
   readonly edits: Edits;
+  /** An edit's place in the translation. Steps keep that order, which need not be the order of the sentences. */
+  readonly positionOf: (edit: object) => number;
 }
 
 export interface GroupedEdits {
@@ -23,11 +25,10 @@ export interface GroupedEdits {
 /** @param session has the words as its only turn */
 export function groupEdits(session: Session, words: string, edits: Edits): GroupedEdits {
   const sentences = sentencePassages(words);
+  const all = Object.values(edits).flatMap((list = []): { quote: string }[] => list);
   const invented: string[] = [];
   let groups: { quotes: string[]; passages: Passage[] }[] = [];
-  for (const quote of new Set(
-    Object.values(edits).flatMap((list = []) => list.map((it) => it.quote)),
-  )) {
+  for (const quote of new Set(all.map((it) => it.quote))) {
     const passages = quotedPassages(session, words, quote);
     if (passages.length === 0) {
       invented.push(quote);
@@ -45,6 +46,7 @@ export function groupEdits(session: Session, words: string, edits: Edits): Group
   }
   const changes = groups.map(({ quotes, passages }) => ({
     passages: joined(words, passages),
+    positionOf: (edit: object) => all.findIndex((it) => it === edit),
     edits: Object.fromEntries(
       Object.entries(edits).map(([kind, list = []]) => [
         kind,

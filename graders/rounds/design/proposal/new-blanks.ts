@@ -7,7 +7,7 @@ import {
 import { stepQuestions } from "../assisted/choice-questions.ts";
 import type { Session } from "../session.ts";
 
-/** The questions that kata will ask about an edit, and did not ask before it. */
+/** What an edit leaves unclear. Questions about what could go wrong are hints, and wait for Review. */
 export function newBlanks(session: Session, before: string, after: string): string[] {
   const known = blanksIn(session, before);
   return [...new Set(blanksIn(session, after))].filter((it) => !known.includes(it));
@@ -21,7 +21,9 @@ function blanksIn(session: Session, sheet: string): string[] {
   return [
     ...unlisted.map(({ name }) => `What kind of box is ${name}?`),
     ...untimed.map(({ name }) => `How often does the job “${name}” run?`),
-    ...stepQuestions(session, sheet).map(({ ask }) => ask),
+    ...stepQuestions(session, sheet).flatMap(({ ask, isAboutReading }) =>
+      isAboutReading ? ask : [],
+    ),
   ];
 }
 

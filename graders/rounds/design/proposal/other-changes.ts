@@ -33,7 +33,9 @@ export function otherChanges(
     const own = lines.filter((it) => it.change === change);
     for (const { text, state } of own)
       if (!own.some((it) => it.state !== state && it.text.trim() === text.trim()))
-        others.push(`${PART_TITLES[part]}: ${state === "added" ? "" : "no longer "}${text.trim()}`);
+        others.push(
+          `${PART_TITLES[part]}: ${state === "added" ? "" : "no longer "}${text.replace(/^\s*(?:- )?/, "")}`,
+        );
   }
   for (const { id, figure } of estimates) others.push(`${system.estimates[id]?.label}: ${figure}`);
   return { others, boxes: [...new Set(names)] };

@@ -8,6 +8,8 @@ const TYPED_WORD =
 /** The signs that belong to the last word of a passage. */
 const CLOSING = /^[)\]}"”'%.!?。]*/;
 
+const HESITATIONS = new Set(["um", "uh", "hmm", "ok", "okay", "oh", "yeah"]);
+
 /** Where a quote is in the words. Empty if any part of it is missing. */
 export function findPassages(words: string, quote: string): Passage[] {
   const typed = [...words.matchAll(TYPED_WORD)].flatMap(({ 0: text, index }) =>
@@ -74,7 +76,7 @@ export function without(
 }
 
 function hasMeaning(text: string): boolean {
-  return text !== "" && (meaningfulWords(text).length > 0 || /[^\P{L}a-z]/iu.test(text));
+  return meaningfulWords(text).some((word) => !HESITATIONS.has(word));
 }
 
 function trimmed(words: string, { start, end }: Passage): Passage {

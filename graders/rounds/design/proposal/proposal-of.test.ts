@@ -1,10 +1,12 @@
 import { expect, test } from "vitest";
 import { readBoard } from "../../../designs/sheet/edit/read-board.ts";
 import { BLANK_ROUND, SHORTENER, shortenerSheet } from "../../../fixtures/round-sheets.ts";
+import { stepQuestions } from "../assisted/choice-questions.ts";
 import { numberedDesign } from "./numbered-design.ts";
 import { objectionsTo } from "./objections.ts";
 import { proposalOf } from "./proposal-of.ts";
 import type { Proposal } from "./proposal.ts";
+import { sessionOfWords } from "./read-translation.ts";
 import type { Translation } from "./translation.ts";
 
 const SHEET = shortenerSheet();
@@ -200,4 +202,37 @@ test("the model hears of words that kata ignores, and of a step sent twice", () 
     expect.stringContaining('kata ignores "via a Bloom filter"'),
   ]);
   expect(flows[0]!.steps.at(-1)!.comment).toBe("via a Bloom filter");
+});
+
+test("steps keep the model's order, even if a later sentence has an earlier step", () => {
+  const [reply, write] = ["It returns the key.", "The key is inserted into MySQL."];
+  const paths = [
+    { request: "stats", steps: ["Web->>MySQL: insert links"], quote: write },
+    { request: "stats", steps: ["Web-->>Client: 201"], quote: reply },
+  ];
+  expect(propose(`${reply} ${write}`, { paths }).diff).toEqual([
+    "b stats added 3: MySQL insert links",
+    "a stats added 4: Client reply (201)",
+  ]);
+});
+
+test("a wrong idea gets no question that would give its flaw away", () => {
+  const quote = "Just write the link";
+  const paths = [{ request: "shorten", steps: ["Web->>MySQL: write links"], replaces: [2], quote }];
+  const { sheet, blanks } = propose(quote, { paths });
+  const session = sessionOfWords({ system: SHORTENER, sheet, words: quote });
+  expect(stepQuestions(session, sheet).length).toBeGreaterThan(
+    stepQuestions(session, SHEET).length,
+  );
+  expect(blanks).toEqual([]);
+});
+
+test("a reason is unused too, but set apart, and a hesitation is not listed", () => {
+  const paths = TWO.paths!.slice(1);
+  const { unused, unusedWords } = propose(`Um, so ${CHECK} That is safer.`, {
+    paths,
+    remarks: ["That is safer", CHECK],
+  });
+  expect(unusedWords).toEqual([["That is safer.", undefined]]);
+  expect(unused[0]!.isRemark).toBe(true);
 });

@@ -4,7 +4,7 @@ import { type Change, quotedPassages } from "./group-edits.ts";
 import { newBlanks } from "./new-blanks.ts";
 import { otherChanges } from "./other-changes.ts";
 import { sentencePassages, without } from "./passages.ts";
-import type { Proposal, ProposedFlow, UnusedWords } from "./proposal.ts";
+import type { Passage, Proposal, ProposedFlow, UnusedWords } from "./proposal.ts";
 import { readTranslation, type ReadTranslation, type Translated } from "./read-translation.ts";
 
 const ALPHABET = "abcdefghijklmnopqrstuvwxyz";
@@ -72,8 +72,11 @@ function unusedWords(
   offered: readonly Change[],
 ): UnusedWords[] {
   const unused: UnusedWords[] = [];
-  const add = (passages: Change["passages"], why?: UnusedWords["why"]): void => {
-    for (const it of without(words, passages, unused)) unused.push({ ...it, why });
+  const add = (
+    passages: readonly Passage[],
+    about: Omit<UnusedWords, keyof Passage> = {},
+  ): void => {
+    for (const it of without(words, passages, unused)) unused.push({ ...it, ...about });
   };
   for (const change of changes.filter((it) => !offered.includes(it))) {
     const refused = drawn.refused.get(change)?.why;
@@ -81,11 +84,13 @@ function unusedWords(
       refused === undefined
         ? "kata reads no change in what your model made of this."
         : `kata refused what your model made of this: ${refused}.`;
-    add(change.passages, { by: "kata", text });
+    add(change.passages, { why: { by: "kata", text } });
   }
   for (const { quote, why } of translation.unexpressed ?? [])
-    add(quotedPassages(session, words, quote), { by: "model", text: why });
+    add(quotedPassages(session, words, quote), { why: { by: "model", text: why } });
   const used = offered.flatMap(({ passages }) => passages);
+  for (const quote of translation.remarks ?? [])
+    add(without(words, quotedPassages(session, words, quote), used), { isRemark: true });
   add(without(words, sentencePassages(words), used));
   return unused.toSorted((a, b) => a.start - b.start);
 }

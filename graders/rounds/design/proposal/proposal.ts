@@ -41,6 +41,8 @@ export interface ProposedFlow {
 
 /** Words that no change uses. */
 export interface UnusedWords extends Passage {
+  /** Whether the model takes them for a reason, a goal or an aside, which no drawing would hold. */
+  readonly isRemark?: boolean;
   /** kata's reason for refusing a change, or else the model's reason for proposing none. */
   readonly why?: { readonly by: "kata" | "model"; readonly text: string } | undefined;
 }

@@ -24,7 +24,7 @@ export interface ReadTranslation extends GroupedEdits {
 
 export function readTranslation(translated: Translated): ReadTranslation {
   const { sheet, words, translation } = translated;
-  const { unexpressed: _unexpressed, ...edits } = translation;
+  const { unexpressed: _unexpressed, remarks: _remarks, ...edits } = translation;
   const session = sessionOfWords(translated);
   const grouped = groupEdits(session, words, edits);
   const drawn = drawChanges(session, sheet, grouped.changes);

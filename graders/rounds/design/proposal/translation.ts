@@ -54,5 +54,10 @@ export const Translation = z.strictObject({
     )
     .max(MAX_ITEMS)
     .optional(),
+  remarks: z
+    .array(quote)
+    .max(MAX_ITEMS)
+    .optional()
+    .describe("Quotes that state no part of the design"),
 });
 export type Translation = z.infer<typeof Translation>;
