@@ -26,7 +26,7 @@ const PROVIDER_SETTINGS: Record<Provider, Partial<Call>> = {
   openai: { providerOptions: { openai: { store: false } } },
   anthropic: { maxOutputTokens: ANTHROPIC_OUTPUT_TOKENS },
   google: {},
-  // The chunks show whether the server is Ollama.
+  // For ChatChunks.
   compatible: { includeRawChunks: true },
 };
 

@@ -240,6 +240,41 @@ test.for(['{"name": "us', "[1]", "null"])(
   },
 );
 
+const detail = (format: string, fields: object) => ({ type: "reasoning.text", format, ...fields });
+const SEALED = { type: "reasoning.encrypted", format: "google-gemini-v1", id: "c1", data: "x" };
+
+test.for<[string, object[], object]>([
+  [
+    "llama.cpp",
+    [{ reasoning_content: "H" }, { reasoning_content: "m" }],
+    { reasoning_content: "Hm" },
+  ],
+  [
+    "Ollama",
+    [{ reasoning: "H" }, { reasoning: "m", reasoning_content: null }],
+    { reasoning: "Hm" },
+  ],
+  [
+    "Gemini through OpenRouter",
+    [
+      { reasoning: "Hm", reasoning_details: [detail("google-gemini-v1", { text: "Hm" })] },
+      { reasoning_details: [SEALED] },
+    ],
+    { reasoning_details: [SEALED] },
+  ],
+  [
+    "Claude through OpenRouter",
+    [{ text: "H", signature: null }, { text: "m" }, { signature: "signed" }].map((piece) => ({
+      reasoning_details: [detail("anthropic-claude-v1", piece)],
+    })),
+    { reasoning_details: [detail("anthropic-claude-v1", { text: "Hm", signature: "signed" })] },
+  ],
+])("%s gets its reasoning back in its own field", async ([, deltas, fields]) => {
+  const reply = events([...deltas.map((it) => chunk(it)), chunk({ content: "Many." }, "stop")]);
+  const { body } = await secondRequest("compatible", "any", reply);
+  expect(body.messages[2]).toEqual({ role: "assistant", content: "Many.", ...fields });
+});
+
 test("a blank reply adds no message to the history", async () => {
   const reply = events([chunk({ reasoning_content: "Hm." }), chunk({ content: "\n" }, "stop")]);
   const { body } = await secondRequest("compatible", "any", reply);

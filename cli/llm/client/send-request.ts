@@ -50,7 +50,7 @@ export async function sendRequest(
     settle(reportedTokens(streamed) ?? { estimated });
   }
   signal?.throwIfAborted();
-  if (streamed.isFromOllama) {
+  if (streamed.chunks?.isFromOllama) {
     const { inputTokens, outputTokens } = streamed.finish?.usage ?? {};
     const used = inputTokens?.total ? inputTokens.total + (outputTokens?.total ?? 0) : undefined;
     await requireWholePrompt(connection, sent as ChatBody, used, signal);

@@ -1,5 +1,6 @@
 import type { AssistantContent } from "ai";
-import type { ModelReply, RequestedCall } from "./ask.ts";
+import type { Message, ModelReply, RequestedCall } from "./ask.ts";
+import { ChatChunks } from "./chat-chunks.ts";
 import type { StreamResult } from "./language-model.ts";
 
 export type StreamPart = StreamResult["stream"] extends ReadableStream<infer Part> ? Part : never;
@@ -10,14 +11,15 @@ type WordsPart = Extract<StreamPart, { type: `${Words["type"]}-${string}` }>;
 /** Collects the parts of a stream. A part's metadata holds the signatures that the provider wants back. */
 export class StreamedReply {
   finish: Extract<StreamPart, { type: "finish" }> | undefined;
-  isFromOllama = false;
+  /** Only for a compatible server. */
+  chunks: ChatChunks | undefined;
   readonly #content: ContentPart[] = [];
   readonly #calls: RequestedCall[] = [];
   readonly #openWords = new Map<string, Words>();
 
   add(part: StreamPart): void {
     if (part.type === "finish") this.finish = part;
-    else if (part.type === "raw") this.isFromOllama ||= isOllamaChunk(part.rawValue);
+    else if (part.type === "raw") (this.chunks ??= new ChatChunks()).add(part.rawValue);
     else if (part.type === "tool-call") this.#addCall(part);
     else if (isWords(part)) this.#addWords(part);
   }
@@ -30,7 +32,17 @@ export class StreamedReply {
     return {
       text: texts.join("").trim(),
       calls: this.#calls,
-      messages: isEmpty ? [] : [{ role: "assistant", content }],
+      messages: isEmpty ? [] : [this.#messageOf(content)],
+    };
+  }
+
+  #messageOf(content: ContentPart[]): Message {
+    if (this.chunks === undefined) return { role: "assistant", content };
+    return {
+      role: "assistant",
+      content: content.filter((part) => part.type !== "reasoning"),
+      // The SDK copies these into the message.
+      providerOptions: { openaiCompatible: { ...this.chunks.reasoningFields() } },
     };
   }
 
@@ -64,10 +76,6 @@ export class StreamedReply {
 
 function isWords(part: StreamPart): part is WordsPart {
   return /^(text|reasoning)-/.test(part.type);
-}
-
-function isOllamaChunk(chunk: unknown): boolean {
-  return (chunk as { system_fingerprint?: unknown } | null)?.system_fingerprint === "fp_ollama";
 }
 
 function objectIn(json: string): object | undefined {
