@@ -20,6 +20,7 @@ export type StreamResult = Awaited<ReturnType<Model["doStream"]>>;
 /** Anthropic requires a maximum. Every Claude model allows this one, and thinking counts toward it. */
 const ANTHROPIC_OUTPUT_TOKENS = 16_000;
 const CACHED = { anthropic: { cacheControl: { type: "ephemeral" } } };
+const NO_REPLY: Message = { role: "assistant", content: "(interrupted)" };
 
 const PROVIDER_SETTINGS: Record<Provider, Partial<Call>> = {
   // The SDK then also asks for the encrypted reasoning, which the next request sends back.
@@ -41,7 +42,8 @@ export function modelOf({ provider, address, key = "", model }: Connection, fetc
 }
 
 export function callOf(provider: Provider, { instructions, messages, tools }: ModelRequest): Call {
-  const all: Message[] = [{ role: "system", content: instructions }, ...messages];
+  const turns = provider === "compatible" ? alternating(messages) : messages;
+  const all: Message[] = [{ role: "system", content: instructions }, ...turns];
   // Anthropic caches up to each mark: the tools with the instructions, and the conversation so far.
   const isMarked = (index: number): boolean =>
     provider === "anthropic" && (index === 0 || index === all.length - 1);
@@ -60,6 +62,13 @@ export function callOf(provider: Provider, { instructions, messages, tools }: Mo
       ...(provider === "openai" && { strict: false }),
     })),
   };
+}
+
+/** After a stop or an empty reply, the user's message follows a tool's result. Mistral's models refuse that. */
+function alternating(messages: readonly Message[]): Message[] {
+  return messages.flatMap((message, index) =>
+    message.role === "user" && messages[index - 1]?.role === "tool" ? [NO_REPLY, message] : message,
+  );
 }
 
 /** kata's messages have only text, reasoning, calls and results, whose parts a provider takes as they are. */

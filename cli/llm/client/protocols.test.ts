@@ -275,6 +275,23 @@ test.for<[string, object[], object]>([
   expect(body.messages[2]).toEqual({ role: "assistant", content: "Many.", ...fields });
 });
 
+test("a compatible server gets no message of the user right after a tool's result", async () => {
+  const call = { index: 0, id: "c1", function: { name: "look_up", arguments: "{}" } };
+  const { address, requests } = await stubProvider(
+    events([chunk({ tool_calls: [call] }, "tool_calls")]),
+  );
+  const ask = askOf({ provider: "compatible", address, model: "any" });
+  const talk: Conversation = conversation();
+  await takeStep(ask, talk, {});
+  talk.messages.push({ role: "user", content: "Wait." });
+  await takeStep(ask, talk, {});
+  expect(JSON.parse(requests[1]?.body ?? "").messages.slice(3)).toMatchObject([
+    { role: "tool" },
+    { role: "assistant", content: expect.stringMatching(/\w/) },
+    { role: "user", content: "Wait." },
+  ]);
+});
+
 test("a blank reply adds no message to the history", async () => {
   const reply = events([chunk({ reasoning_content: "Hm." }), chunk({ content: "\n" }, "stop")]);
   const { body } = await secondRequest("compatible", "any", reply);
