@@ -19,7 +19,7 @@ export type StreamResult = Awaited<ReturnType<Model["doStream"]>>;
 
 /** Anthropic requires a maximum. Every Claude model allows this one, and thinking counts toward it. */
 const ANTHROPIC_OUTPUT_TOKENS = 16_000;
-const CACHED = { anthropic: { cacheControl: { type: "ephemeral" } } };
+const CACHE_MARK = { type: "ephemeral" };
 const NO_REPLY: Message = { role: "assistant", content: "(interrupted)" };
 
 const PROVIDER_SETTINGS: Record<Provider, Partial<Call>> = {
@@ -37,8 +37,15 @@ export function modelOf({ provider, address, key = "", model }: Connection, fetc
   if (provider === "openai") return createOpenAI(settings).responses(model);
   if (provider === "anthropic") return createAnthropic(settings)(model);
   if (provider === "google") return createGoogleGenerativeAI(settings)(model);
-  // The SDK stores a thought signature under this name, but sends back only those under "google".
-  return createOpenAICompatible({ ...settings, name: "google", includeUsage: true })(model);
+  // OpenRouter has Claude cache a prompt only if asked. Other servers may refuse the field.
+  const mustAsk = new URL(address).hostname === "openrouter.ai" && /^~?anthropic\//.test(model);
+  return createOpenAICompatible({
+    ...settings,
+    // The SDK stores a thought signature under this name, but sends back only those under "google".
+    name: "google",
+    includeUsage: true,
+    transformRequestBody: (body) => (mustAsk ? { ...body, cache_control: CACHE_MARK } : body),
+  })(model);
 }
 
 export function callOf(provider: Provider, { instructions, messages, tools }: ModelRequest): Call {
@@ -51,7 +58,7 @@ export function callOf(provider: Provider, { instructions, messages, tools }: Mo
     ...PROVIDER_SETTINGS[provider],
     prompt: all.map((message, index) => ({
       ...withParts(message),
-      ...(isMarked(index) && { providerOptions: CACHED }),
+      ...(isMarked(index) && { providerOptions: { anthropic: { cacheControl: CACHE_MARK } } }),
     })),
     tools: tools.map(({ name, description, schema }) => ({
       type: "function",

@@ -12,6 +12,7 @@ import type { Provider } from "../../workspace/api/model/connection.ts";
 import { chunk, events, type Responder, stubProvider } from "../fixtures/stub-provider.ts";
 import type { Ask } from "./ask.ts";
 import type { Connection } from "./connection.ts";
+import { callOf, modelOf } from "./language-model.ts";
 import { sendRequest } from "./send-request.ts";
 import { type Conversation, takeStep } from "./take-step.ts";
 import type { Tokens } from "./tokens.ts";
@@ -290,6 +291,19 @@ test("a compatible server gets no message of the user right after a tool's resul
     { role: "assistant", content: expect.stringMatching(/\w/) },
     { role: "user", content: "Wait." },
   ]);
+});
+
+test.for<[string, string, object | undefined]>([
+  ["openrouter.ai", "anthropic/claude-next", { type: "ephemeral" }],
+  ["openrouter.ai", "openai/gpt-5", undefined],
+  ["other.invalid", "anthropic/claude-next", undefined],
+])("%s is asked to cache for %s: %o", async ([host, model, mark]) => {
+  const connection = { provider: "compatible", address: `https://${host}/v1`, model } as const;
+  const offline = async () => new Response("data: [DONE]\n\n");
+  const { request } = await modelOf(connection, offline).doStream(
+    callOf("compatible", conversation()),
+  );
+  expect((request?.body as { cache_control?: object } | undefined)?.cache_control).toEqual(mark);
 });
 
 test("a blank reply adds no message to the history", async () => {
