@@ -25,7 +25,11 @@ const NO_REPLY: Message = { role: "assistant", content: "(interrupted)" };
 const PROVIDER_SETTINGS: Record<Provider, Partial<Call>> = {
   // The SDK then also asks for the encrypted reasoning, which the next request sends back.
   openai: { providerOptions: { openai: { store: false } } },
-  anthropic: { maxOutputTokens: ANTHROPIC_OUTPUT_TOKENS },
+  anthropic: {
+    maxOutputTokens: ANTHROPIC_OUTPUT_TOKENS,
+    // Anthropic does not validate arguments that it streams, and kata needs them only once complete.
+    providerOptions: { anthropic: { toolStreaming: false } },
+  },
   google: {},
   // For ChatChunks.
   compatible: { includeRawChunks: true },

@@ -161,6 +161,7 @@ test("Anthropic caches the instructions and the conversation, and gets its signe
     },
     { content: [{ type: "tool_result", ...cached }] },
   ]);
+  expect(body.tools[0]).not.toHaveProperty("eager_input_streaming");
   expect(JSON.stringify(body).match(/cache_control/g)).toHaveLength(2);
   expect(used).toEqual({ input: 20, cached: 80, output: 5 });
 });
