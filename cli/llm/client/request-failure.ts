@@ -16,6 +16,9 @@ export interface ProviderError {
 /* Providers share no codes, and give some errors none, so these patterns also match their words. */
 const WRONG_KEY = /API_KEY_INVALID|invalid_api_key|authentication_error/;
 const NO_CREDIT = /insufficient_quota|billing_(error|hard_limit|not_active)|credit balance/i;
+const SPEND_LIMIT = /reached your (specified )?(workspace )?API usage limits/i;
+const NO_QUOTA = /\blimit: 0\b/;
+const DAILY_QUOTA = /"quotaId":\s*"\w*PerDay/;
 const RATE_LIMIT = /rate_limit|RESOURCE_EXHAUSTED/;
 const TOO_LONG =
   /context.(length|window|size)|prompt is too long|input token count|request_too_large/i;
@@ -49,6 +52,13 @@ export function providerFailure(server: Server, error: ProviderError): KataError
     requestFailure(server, why, next + quote);
   if (status === 402 || NO_CREDIT.test(body))
     return failure("your account has no credit", "Add credit at the provider, and try again.");
+  if (SPEND_LIMIT.test(body))
+    return failure("you have reached your spending limit", "Raise it at the provider.");
+  // For these two, Google also names a delay of seconds, after which nothing has changed.
+  if (NO_QUOTA.test(body))
+    return failure("your plan does not include this model", "Choose another, or set up billing.");
+  if (DAILY_QUOTA.test(body))
+    return failure("you have used up its daily quota", "Choose another model, or go on tomorrow.");
   if (status === 429 || RATE_LIMIT.test(body))
     return failure("you have reached its rate limit", `Try again ${whenToRetry(error)}.`);
   if (status === 413 || TOO_LONG.test(body)) {
@@ -85,11 +95,28 @@ function quoteOf({ key }: Server, body: string): string {
 }
 
 function messageIn(body: string): string {
+  let json: unknown;
   try {
-    const json = JSON.parse(body) as { error?: { message?: unknown }; message?: unknown };
-    const places = [json.error?.message, json.error, json.message];
-    return places.find((it) => typeof it === "string") ?? "";
+    json = JSON.parse(body);
   } catch {
     return body;
   }
+  // Gemini's compatible API sends a list, and OpenAI may send a failed response.
+  const [first] = [json].flat() as (ErrorBody | null)[];
+  const { error, message } = first?.response ?? first ?? {};
+  // OpenRouter's own message is only "Provider returned error".
+  const upstream = error?.metadata?.raw;
+  const places = [
+    typeof upstream === "string" && messageIn(upstream),
+    error?.message,
+    error,
+    message,
+  ];
+  return places.find((it): it is string => typeof it === "string" && it !== "") ?? "";
+}
+
+interface ErrorBody {
+  readonly message?: unknown;
+  readonly error?: { readonly message?: unknown; readonly metadata?: { readonly raw?: unknown } };
+  readonly response?: ErrorBody;
 }

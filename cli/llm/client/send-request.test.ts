@@ -81,6 +81,44 @@ test.for<[Provider, string, Responder]>([
       details: [{ retryDelay: "33.2s" }],
     }),
   ],
+  [
+    "google",
+    "plan does not include this model",
+    error(429, {
+      message: "Quota exceeded for metric: free_tier_requests, limit: 0, model: m",
+      details: [{ violations: [{ quotaId: "GenerateRequestsPerDay" }] }, { retryDelay: "20s" }],
+    }),
+  ],
+  [
+    "google",
+    "daily quota",
+    error(429, {
+      message: "Quota exceeded for metric: free_tier_requests, limit: 20, model: m",
+      details: [{ violations: [{ quotaId: "GenerateRequestsPerDay" }] }, { retryDelay: "20s" }],
+    }),
+  ],
+  [
+    "anthropic",
+    "spending limit",
+    error(400, { message: "You have reached your specified API usage limits." }),
+  ],
+  [
+    "compatible",
+    "says: “Bad role”",
+    error(400, { message: "Provider returned error", metadata: { raw: '{"message":"Bad role"}' } }),
+  ],
+  ["compatible", "says: “Bad place”", json([{ error: { message: "Bad place" } }], 400)],
+  [
+    "openai",
+    "says: “Bad prompt”",
+    events([
+      {
+        type: "response.failed",
+        sequence_number: 1,
+        response: { error: { code: "invalid_prompt", message: "Bad prompt" } },
+      },
+    ]),
+  ],
   ["openai", "rate limit. Try again in a minute.", error(429, {})],
   ["openai", "too long for your model", error(400, { code: "context_length_exceeded" })],
   ["anthropic", "too long for your model", error(400, { message: "prompt is too long: 9 > 8" })],
