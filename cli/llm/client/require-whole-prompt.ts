@@ -6,6 +6,8 @@ import { fetchJson } from "./fetch-json.ts";
 
 /** No tokenizer averages more, on prose or on JSON. */
 const MAX_BYTES_PER_TOKEN = 6;
+/** The smallest default that Ollama has had. */
+const MIN_CONTEXT_TOKENS = 2_048;
 const RAISE_CONTEXT =
   "Raise the context length in Ollama's settings, or start it with OLLAMA_CONTEXT_LENGTH=65536. Then try again.";
 
@@ -14,6 +16,7 @@ export interface ChatBody {
   readonly messages: readonly {
     readonly role: string;
     readonly content: string | readonly { readonly text: string }[] | null;
+    readonly reasoning?: string;
     readonly tool_calls?: readonly { function: { name: string; arguments: string } }[];
   }[];
   readonly tools?: readonly object[];
@@ -34,20 +37,38 @@ export async function requireWholePrompt(
 ): Promise<void> {
   // Ollama's hosted models have their full context, and a second request would cost money.
   if (/[:-]cloud$/.test(connection.model)) return;
-  const contextTokens = await ollamaContext(connection, signal);
+  let contextTokens: number | undefined;
+  try {
+    contextTokens = await ollamaContext(connection, signal);
+  } catch {
+    signal?.throwIfAborted();
+    // A proxy may pass on only the compatible API. Then the count is all that can show a cut.
+    if (usedTokens === undefined) return;
+    if (fewestTokens(body) <= Math.max(usedTokens, MIN_CONTEXT_TOKENS)) return;
+    throw cutPrompt(undefined);
+  }
   const isWhole =
     fitsByCount(body, usedTokens, contextTokens) ?? (await fitsUncut(connection, body, signal));
-  if (isWhole) return;
+  if (!isWhole) throw cutPrompt(contextTokens);
+}
+
+function cutPrompt(contextTokens: number | undefined): KataError {
   const length =
     contextTokens === undefined ? "" : ` to ${contextTokens.toLocaleString("en-US")} tokens`;
   const detail = `: Ollama cut it${length}, so kata did not use the answer`;
-  throw new KataError("model-context-full", { detail, next: RAISE_CONTEXT });
+  return new KataError("model-context-full", { detail, next: RAISE_CONTEXT });
+}
+
+/** Without the reasoning, which most chat templates leave out of earlier turns. */
+function fewestTokens({ messages, tools }: ChatBody): number {
+  const read = messages.map(({ content, tool_calls: calls }) => [content, calls]);
+  return bytesOf([read, tools]) / MAX_BYTES_PER_TOKEN;
 }
 
 /** Undefined if the numbers leave it open. */
 function fitsByCount(body: ChatBody, used?: number, context?: number): boolean | undefined {
   if (used === undefined || context === undefined) return undefined;
-  if (used >= context || bytesOf(body) / MAX_BYTES_PER_TOKEN > context) return false;
+  if (used >= context || fewestTokens(body) > context) return false;
   // A token has at least one byte. If there is room for any message once more, none was dropped.
   const largestBytes = Math.max(...[...body.messages, body.tools ?? []].map(bytesOf));
   return used + largestBytes < context ? true : undefined;
@@ -61,8 +82,9 @@ async function fitsUncut(
 ): Promise<boolean> {
   const body = {
     model: connection.model,
-    messages: messages.map(({ role, content, tool_calls: calls }) => ({
+    messages: messages.map(({ role, content, reasoning, tool_calls: calls }) => ({
       role,
+      thinking: reasoning,
       content: typeof content === "string" ? content : content?.map((it) => it.text).join("\n"),
       tool_calls: calls?.map(({ function: call }) => ({
         function: { name: call.name, arguments: JSON.parse(call.arguments) as unknown },

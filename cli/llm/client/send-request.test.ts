@@ -271,20 +271,26 @@ describe("Ollama, with a context of 4,096 tokens", () => {
     hint: expect.stringContaining("OLLAMA_CONTEXT_LENGTH"),
   };
   const TOO_LONG = json({ error: "the input length exceeds the context length" }, 400);
+  const LOADED = json({
+    models: [
+      { name: "other:latest", context_length: 99_999 },
+      { name: "m:latest", context_length: 4_096 },
+    ],
+  });
 
-  async function ask(sizes: readonly number[], countedTokens: number, uncut: Responder) {
+  async function ask(
+    sizes: readonly number[],
+    countedTokens: number,
+    uncut: Responder,
+    loaded = LOADED,
+  ) {
     const usage = { prompt_tokens: countedTokens, completion_tokens: 4 };
     const { address, requests } = await stubProvider(
       byPath({
         "/v1/chat": events([
           chunk({ content: "Fine." }, "stop", { system_fingerprint: "fp_ollama", usage }),
         ]),
-        "/api/ps": json({
-          models: [
-            { name: "other:latest", context_length: 99_999 },
-            { name: "m:latest", context_length: 4_096 },
-          ],
-        }),
+        "/api/ps": loaded,
         "/api/chat": uncut,
       }),
     );
@@ -316,6 +322,30 @@ describe("Ollama, with a context of 4,096 tokens", () => {
       truncate: false,
       messages: { length: 3 },
     });
+  });
+
+  test("long reasoning in the history does not count as a cut", async () => {
+    const usage = { prompt_tokens: 50, completion_tokens: 4 };
+    const delta = { reasoning: "a".repeat(30_000), content: "Fine." };
+    const { address, requests } = await stubProvider(
+      byPath({
+        "/v1/chat": events([chunk(delta, "stop", { system_fingerprint: "fp_ollama", usage })]),
+        "/api/ps": json({ models: [{ name: "m", context_length: 4_096 }] }),
+        "/api/chat": json({}),
+      }),
+    );
+    const connection = { provider: "compatible", address, model: "m" } as const;
+    const { messages } = await sendRequest(connection, REQUEST, UNCOUNTED);
+    const reply = await sendRequest(connection, { ...REQUEST, messages }, UNCOUNTED);
+    expect(reply.text).toBe("Fine.");
+    expect(JSON.parse(requests.at(-1)?.body ?? "").messages[1].thinking).toBe(delta.reasoning);
+  });
+
+  test("behind a proxy that hides its own API, only a count that is far too low shows a cut", async () => {
+    const hidden = json({}, 404);
+    expect(await ask([1_000], 100, hidden, hidden)).toMatchObject({ text: "Fine." });
+    expect(await ask([40_000], 10_000, hidden, hidden)).toMatchObject({ text: "Fine." });
+    await expect(ask([40_000], 4_096, hidden, hidden)).rejects.toMatchObject({ code: CUT.code });
   });
 
   test("a short prompt is not sent twice", async () => {
