@@ -9,8 +9,9 @@ const OllamaModels = z.object({
   models: z.array(z.object({ name: z.string(), context_length: z.int().optional() })),
 });
 const LlamaProps = z.object({ default_generation_settings: z.object({ n_ctx: z.int() }) });
+const StudioInstance = z.object({ id: z.string(), config: z.object({ context_length: z.int() }) });
 const StudioModels = z.object({
-  data: z.array(z.object({ id: z.string(), loaded_context_length: z.int().optional() })),
+  models: z.array(z.object({ loaded_instances: z.array(StudioInstance) })),
 });
 
 /** The model's context length in tokens, if the server tells. A local server tells only once the model has answered. */
@@ -54,7 +55,8 @@ const llamaContext: Source = async (connection, signal) => {
 };
 
 const studioContext: Source = async (connection, signal) => {
-  const url = `${rootOf(connection)}/api/v0/models`;
-  const { data } = await fetchJson(connection, url, StudioModels, { signal });
-  return data.find(({ id }) => id === connection.model)?.loaded_context_length;
+  const url = `${rootOf(connection)}/api/v1/models`;
+  const { models } = await fetchJson(connection, url, StudioModels, { signal });
+  const instances = models.flatMap((it) => it.loaded_instances);
+  return instances.find(({ id }) => id === connection.model)?.config.context_length;
 };

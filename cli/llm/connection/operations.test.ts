@@ -221,8 +221,16 @@ describe("the test call", () => {
     ],
     ["/api/ps", { models: [{ name: "m:latest", context_length: 4_096 }] }, 4_096],
     ["/props", { default_generation_settings: { n_ctx: 8_192 } }, 8_192],
-    ["/api/v0/models", { data: [{ id: "m", loaded_context_length: 16_384 }] }, 16_384],
-    ["/api/v0/models", { data: [{ id: "m", max_context_length: 16_384 }] }, null],
+    [
+      "/api/v1/models",
+      { models: [{ loaded_instances: [{ id: "m", config: { context_length: 16_384 } }] }] },
+      16_384,
+    ],
+    [
+      "/api/v1/models",
+      { models: [{ key: "m", max_context_length: 16_384, loaded_instances: [] }] },
+      null,
+    ],
   ])("reads the context length from %s", async ([path, body, contextTokens]) => {
     const { kata, model } = await setUp(byPath({ "/v1/chat": CALL, [path]: json(body) }));
     expect(await kata.testCall(model)).toEqual({ hasKey: false, callsTools: true, contextTokens });
