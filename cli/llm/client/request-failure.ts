@@ -15,8 +15,8 @@ export interface ProviderError {
 
 /* Providers share no codes, and give some errors none, so these patterns also match their words. */
 const WRONG_KEY = /API_KEY_INVALID|invalid_api_key|authentication_error/;
-const NO_CREDIT = /insufficient_quota|billing_(error|hard_limit|not_active)|credit balance/i;
-const SPEND_LIMIT = /reached your (specified )?(workspace )?API usage limits/i;
+const NO_CREDIT = /insufficient_quota|billing_(error|hard_limit|not_active)|credit.balance/i;
+const SPEND_LIMIT = /API usage limits|spend_limit_(exceeded|reached)|usage_limit_exceeded/;
 const NO_QUOTA = /\blimit: 0\b/;
 const DAILY_QUOTA = /"quotaId":\s*"\w*PerDay/;
 const RATE_LIMIT = /rate_limit|RESOURCE_EXHAUSTED/;
@@ -50,10 +50,10 @@ export function providerFailure(server: Server, error: ProviderError): KataError
   const quote = quoteOf(server, body);
   const failure = (why: string, next: string): KataError =>
     requestFailure(server, why, next + quote);
-  if (status === 402 || NO_CREDIT.test(body))
-    return failure("your account has no credit", "Add credit at the provider, and try again.");
   if (SPEND_LIMIT.test(body))
     return failure("you have reached your spending limit", "Raise it at the provider.");
+  if (status === 402 || NO_CREDIT.test(body))
+    return failure("your account has no credit", "Add credit at the provider, and try again.");
   // For these two, Google also names a delay of seconds, after which nothing has changed.
   if (NO_QUOTA.test(body))
     return failure("your plan does not include this model", "Choose another, or set up billing.");

@@ -64,6 +64,12 @@ test.for<[Provider, string, Responder]>([
   ["compatible", "does not know this model", error(400, { message: "m is not a valid model ID" })],
   ["openai", "has no credit", error(429, { code: "insufficient_quota" })],
   ["anthropic", "has no credit", error(400, { message: "Your credit balance is too low" })],
+  [
+    "openai",
+    "spending limit",
+    error(429, { type: "insufficient_quota", code: "project_spend_limit_exceeded" }),
+  ],
+  ["openai", "has no credit", error(429, { code: "credit_balance_exhausted" })],
   ["compatible", "has no credit", error(402, {})],
   ["anthropic", "rate limit. Try again in 17 seconds.", error(429, {}, { "retry-after": "17" })],
   [
