@@ -82,7 +82,10 @@ test("a review gets the terminal's grade, and no answer sheet", async () => {
     shortenerSheet({ copies: "1", hasEstimates: false }),
   );
   await runCli(cwd, ["worksheet", "twitter", "--for", "answers"]);
-  expect(await assistant.call("read_design")).toMatch(/reviewer[^]*Web->>MySQL: write links/);
+  const design = await assistant.call("read_design");
+  expect(design).toMatch(/reviewer[^]*Web->>MySQL: write links/);
+  expect(design).toContain("may be 10 minutes late");
+  expect(design).not.toContain("{{");
   const { stdout } = await runCli(cwd, ["worksheet", "grade", "url-shortener", "--all"], {
     COLUMNS: "100",
   });

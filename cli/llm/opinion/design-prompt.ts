@@ -1,10 +1,9 @@
-import { withFigures } from "../../../graders/designs/index.ts";
 import { withoutControls } from "../../../graders/model/index.ts";
-import { sheetSubject } from "../../../graders/worksheets/index.ts";
 import { bulletList, paragraphs } from "../../mcp/tool.ts";
 import { designDescription } from "../../workspace/designs/design-description.ts";
 import { fenced } from "../../workspace/designs/fenced.ts";
 import type { GradedDesign } from "../../workspace/designs/graded-design.ts";
+import { requestTasks } from "../../workspace/designs/request-tasks.ts";
 
 /**
  * The user's message to the model: one block of data, which has none of our answers.
@@ -18,16 +17,11 @@ export function designPrompt(
 ): string {
   const text = paragraphs(
     designDescription(design, labelOf).trim(),
-    bulletList("## What each request must do", requestTasks(design)),
+    bulletList(
+      "## What each request must do",
+      requestTasks(design.system, design.worksheet, design.set),
+    ),
     ending,
   );
   return fenced(withoutControls(text));
-}
-
-function requestTasks({ system, worksheet, set, report }: GradedDesign): string[] {
-  const subject = sheetSubject(system, worksheet, set, report.edition);
-  if (subject === undefined) return [];
-  return Object.entries(subject.task.requests).map(
-    ([id, { task }]) => `${id}: ${withFigures(task, system, subject.amounts)}`,
-  );
 }

@@ -1,6 +1,8 @@
 import { z } from "zod";
+import { parseWorksheet } from "../../../graders/designs/index.ts";
 import { revisionOf } from "../../../graders/rounds/index.ts";
 import { designText } from "../../workspace/designs/design-text.ts";
+import { requestTasks } from "../../workspace/designs/request-tasks.ts";
 import { ownWorksheet, WorksheetName } from "../own-worksheet.ts";
 import { roleRules } from "../role-rules.ts";
 import { blankLine } from "../round-status.ts";
@@ -21,14 +23,11 @@ export const READ_DESIGN = defineTool({
     const own = await ownWorksheet(call, worksheet);
     if (own !== undefined) {
       const { system, path, text } = own;
-      const requests = Object.entries(system.design?.requests ?? {}).map(
-        ([id, { task }]) => `${id}: ${task}`,
-      );
       return paragraphs(
         roleRules("reviewer"),
         `# ${path}`,
         system.prompt,
-        bulletList("Requests:", requests),
+        bulletList("Requests:", requestTasks(system, parseWorksheet(text))),
         designText(system, text),
       );
     }
