@@ -67,13 +67,18 @@ export class Round {
 
   static async #ledInApp(host: Host, id: string): Promise<Round> {
     const round = (await Round.read(host, id)).#requireNotDone();
-    if (round.session.isInApp && round.stored.state === "open") return round;
+    if (round.isLedInApp) return round;
     throw new KataError("round-moved-on");
   }
 
   #requireNotDone(): this {
     if (!this.session.isDone) return this;
     throw refusal("the interview has ended", "Call finish_round for its result.");
+  }
+
+  /** Whether it is under way, and the model in the app leads it. */
+  get isLedInApp(): boolean {
+    return this.session.isInApp && !this.session.isDone && this.stored.state === "open";
   }
 
   get sheet(): SheetView {

@@ -47,17 +47,17 @@ export class Interview {
   }
 
   async pause(isPaused: boolean): Promise<void> {
-    await (await Round.underWay(this.#host)).log([{ kind: isPaused ? "paused" : "continued" }]);
+    await (await this.#underWay()).log([{ kind: isPaused ? "paused" : "continued" }]);
   }
 
   async leave(): Promise<void> {
-    const round = await Round.underWay(this.#host);
+    const round = await this.#underWay();
     await round.log([...sectionReached(round), { kind: "handover", to: "kata" }]);
   }
 
   /** @throws KataError `round-moved-on` */
   async hear(text: string, position: number): Promise<void> {
-    const { events } = (await Round.underWay(this.#host)).session;
+    const { events } = (await this.#underWay()).session;
     const unseen = events.slice(position).find(({ kind }) => kind === "turn");
     if (unseen === undefined) await this.#call(RECORD_TURN, { speaker: "candidate", text });
     // A page repeats a call whose answer it has lost.
@@ -67,7 +67,7 @@ export class Interview {
   /** @throws KataError of llm-errors.ts */
   async reply(options: CallOptions<ModelProgress>): Promise<void> {
     const before = await this.#read();
-    if (!awaitsModel(before.session) || before.stored.state !== "open") return;
+    if (!before.isLedInApp || !awaitsModel(before.session)) return;
     const chat = await this.#chatAbout(before);
     let refusals = 0;
     for (let steps = 0; steps < MAX_STEPS.turn; steps += 1) {
@@ -85,7 +85,7 @@ export class Interview {
 
   /** @throws KataError `drawing-edited` */
   async undoDrawing(): Promise<void> {
-    const round = await Round.underWay(this.#host);
+    const round = await this.#underWay();
     const drawing = latestDrawing(round.session, round.sheet.text);
     if (drawing === undefined) return;
     if (drawing.before === undefined) throw new KataError("drawing-edited");
@@ -145,6 +145,13 @@ export class Interview {
     const { text, isError } = await callTool(this.#host, tool, input);
     if (isError) throw new KataError("round-moved-on");
     return text;
+  }
+
+  /** @throws KataError `round-moved-on`, since the refusal for an ended round is written for the model */
+  async #underWay(): Promise<Round> {
+    const round = await this.#read();
+    if (round.isLedInApp) return round;
+    throw new KataError("round-moved-on");
   }
 
   #read(): Promise<Round> {

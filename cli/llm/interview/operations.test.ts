@@ -265,6 +265,18 @@ describe("the end", () => {
     expect(file("report.md")).not.toContain("It went well");
   });
 
+  test("a tab that has missed the end is told so, and not what a model should call", async () => {
+    const { api, id, tell } = await questioned();
+    await api.endInterview({ id });
+    for (const late of [
+      () => tell("Hello."),
+      () => api.undoDrawing({ id }),
+      () => api.pauseInterview({ id, isPaused: true }),
+      () => api.dismissInterviewer({ id }),
+    ])
+      await expect(late()).rejects.toThrow("another tab");
+  });
+
   test("a report whose opinion failed gets it later, even during another interview", async () => {
     const { api, id, model, file, connect, workspace } = await questioned();
     await api.endInterview({ id });
