@@ -56,6 +56,7 @@ export function drawDictation(
   session: Session,
   before: string,
   dictation: Dictation,
+  { dropsSpareClient = true } = {},
 ): DrawnDictation {
   const items = itemsOf(session, before, dictation);
   let outcome = drawItems(session, before, items, false);
@@ -69,7 +70,9 @@ export function drawDictation(
   );
   const { boxes = [], paths = [], answers = [], estimates = [] } = accepted;
   const mayHaveSpare =
-    boxes.length + paths.length > 0 && !boxes.some(({ name }) => name === FIRST_BOX);
+    dropsSpareClient &&
+    boxes.length + paths.length > 0 &&
+    !boxes.some(({ name }) => name === FIRST_BOX);
   const sheet = mayHaveSpare ? withoutSpareClient(outcome.sheet) : outcome.sheet;
   const ticks = answers.filter(
     ({ question }) =>

@@ -9,8 +9,9 @@ import { refusal } from "./refusal.ts";
 
 /** A job keeps the number that it was given, so that the next drawing finds it. The jobs before it stay empty. */
 const MAX_SKIPPED_JOBS = 2;
-/** The number and the arrow of a step that was copied from one of kata's lists. */
-const LISTED_STEP = /^(?:\s*\d+[.:)] +)?(?:([^:→]+?) ?→ ?)?/;
+/** The number and the arrow of a step that was copied from one of kata's lists. A comment or a block is no step. */
+const LISTED_STEP =
+  /^(?!\s*(?:%%|(?:opt|alt|else|loop|par|and) ))(?:\s*\d+[.:)] +)?(?:([^:→]+?) ?→ ?)?/;
 
 /** The sheet with new steps for a request or a job. A name that is no request's names a job. @throws KataError `tool-refused` */
 export function drawPath(sheet: string, path: DictatedPath): DrawnItem {

@@ -1,5 +1,9 @@
+import { textOf } from "../../../designs/review/wording/word.ts";
+import { parsePolicy } from "../../../designs/sheet/drawing/read-policy.ts";
 import { nameProblem, renameBox } from "../../../designs/sheet/edit/edit-boxes.ts";
+import { setFenceBody } from "../../../designs/sheet/edit/edit-lines.ts";
 import { findBox, readBoard } from "../../../designs/sheet/edit/read-board.ts";
+import { slotFence } from "../../../designs/sheet/edit/slot-fence.ts";
 import type { Dictation } from "../assisted/dictation.ts";
 import { drawDictation } from "../assisted/draw-dictation.ts";
 import { attributeNames } from "../assisted/draw-path.ts";
@@ -26,25 +30,26 @@ export function drawChanges(
   sheet: string,
   changes: readonly Change[],
 ): DrawnChanges {
-  const together = attempt(session, sheet, changes);
-  if (!(together instanceof Refusal)) return together;
-  const accepted: Change[] = [];
+  let drawn: DrawnChanges | undefined;
+  let accepted: readonly Change[] = [];
   const refused = new Map<Change, Refusal>();
-  let drawn = drawAll(session, sheet, []);
-  // A change may need a box or a job that a later one adds, so the refused get a second try.
-  for (const change of [...changes, ...changes]) {
-    if (accepted.includes(change)) continue;
-    const tried = changes.filter((it) => it === change || accepted.includes(it));
+  // Each attempt grades the sheet, so a refused change is found by halving.
+  const add = (group: readonly Change[]): void => {
+    const tried = changes.filter((it) => group.includes(it) || accepted.includes(it));
     const result = attempt(session, sheet, tried);
-    if (result instanceof Refusal) {
-      refused.set(change, result);
-      continue;
-    }
-    refused.delete(change);
-    accepted.push(change);
-    drawn = result;
-  }
-  return { ...drawn, refused };
+    if (!(result instanceof Refusal)) {
+      [drawn, accepted] = [result, tried];
+      for (const change of group) refused.delete(change);
+    } else if (group.length > 1) {
+      const middle = Math.ceil(group.length / 2);
+      add(group.slice(0, middle));
+      add(group.slice(middle));
+    } else for (const change of group) refused.set(change, result);
+  };
+  add(changes);
+  // A change may need a box or a job that a later one adds, so the refused get a second try.
+  for (const change of changes.filter((it) => refused.has(it))) add([change]);
+  return { ...(drawn ?? drawAll(session, sheet, [])), refused };
 }
 
 function attempt(...args: Parameters<typeof drawAll>): DrawnChanges | Refusal {
@@ -64,7 +69,8 @@ function drawAll(session: Session, before: string, changes: readonly Change[]): 
   const boxes = changes.flatMap(({ edits }) => edits.boxes ?? []);
   // Each edit's own quote has been checked. Several edits make one path, which all of the words stand for.
   const quote = changes.flatMap(({ edits }) => Object.values(edits).flat())[0]?.quote ?? "";
-  const added = drawWhole(session, renamed, {
+  requireReadablePolicy(newLines(parts.get("policy") ?? []).join(", "));
+  let added = drawWhole(session, renamed, {
     boxes: boxes.filter(({ remove }) => remove !== true),
     estimates: changes.flatMap(({ edits }) => edits.estimates ?? []),
     parts: [...parts].map(([part, lines]) => ({
@@ -80,16 +86,28 @@ function drawAll(session: Session, before: string, changes: readonly Change[]): 
       dropAttributes: readBoard(renamed).diagrams.flatMap(attributeNames),
     })),
   });
+  // A drawing puts back the answers that a part has lost, even one that an edit removes.
+  for (const [part, lines] of parts) {
+    const fence = part === "policy" ? undefined : slotFence(added, part);
+    if (fence !== undefined) added = setFenceBody(added, fence, newLines(lines).join("\n"));
+  }
   // A box goes last, with the steps that still use it.
   const sheet = drawWhole(session, added, { boxes: boxes.filter(({ remove }) => remove === true) });
   return { renamed, sheet, paths, parts, refused: new Map() };
 }
 
 function drawWhole(session: Session, sheet: string, dictation: Dictation): string {
-  const drawn = drawDictation(session, sheet, dictation);
+  const addsClient = dictation.boxes?.some(({ kind }) => kind === "client") === true;
+  const drawn = drawDictation(session, sheet, dictation, { dropsSpareClient: addsClient });
   const [leftOut] = drawn.leftOut;
   if (leftOut !== undefined) throw leftOut.error;
   return drawn.sheet;
+}
+
+/** A drawing would leave out what it cannot read, and the preview would not show that. */
+function requireReadablePolicy(settings: string): void {
+  const unread = parsePolicy(settings).problems.map((it) => textOf(it, "assistant"));
+  if (unread.length > 0) throw refusal("kata cannot read the policy", unread.join(" "));
 }
 
 function withNewName(sheet: string, from: string, to: string): string {

@@ -1,8 +1,9 @@
 import { lineAt } from "../../../designs/sheet/edit/edit-lines.ts";
 import { findBox, readBoard } from "../../../designs/sheet/edit/read-board.ts";
 import type { System } from "../../../designs/task/system.ts";
-import { boxWords } from "../assisted/draw-box.ts";
+import { boxWords, FIRST_BOX } from "../assisted/draw-box.ts";
 import type { DrawnChanges } from "./draw-changes.ts";
+import type { EditedLine } from "./edit-listed-lines.ts";
 import type { Change } from "./group-edits.ts";
 import type { ProposedChange } from "./proposal.ts";
 
@@ -12,6 +13,9 @@ const PART_TITLES = {
   api: "API",
   policy: "Policy",
 };
+
+/** The words of a diagram's line that no step's sentence has. */
+const COMMENT = /(?:%%|^\s*note\s[^:]*:)(.*)/i;
 
 /** What a change does besides its steps. */
 export function otherChanges(
@@ -29,16 +33,37 @@ export function otherChanges(
     others.push(`${was === undefined ? "New box: " : ""}${boxWords(box)}${kind}`);
     names.push(box.name);
   }
-  for (const [part, lines] of drawn.parts) {
-    const own = lines.filter((it) => it.change === change);
-    for (const { text, state } of own)
-      if (!own.some((it) => it.state !== state && it.text.trim() === text.trim()))
-        others.push(
-          `${PART_TITLES[part]}: ${state === "added" ? "" : "no longer "}${text.replace(/^\s*(?:- )?/, "")}`,
-        );
+  const isClientReplaced =
+    boxes.some(({ kind }) => kind === "client") &&
+    boxes.every(({ name }) => name !== FIRST_BOX) &&
+    rowOf(drawn.renamed, FIRST_BOX) !== undefined &&
+    rowOf(drawn.sheet, FIRST_BOX) === undefined;
+  if (isClientReplaced) others.push(boxWords({ name: FIRST_BOX, remove: true, quote: "" }));
+  for (const [part, lines] of drawn.parts)
+    others.push(...differences(PART_TITLES[part], lines, change));
+  for (const lines of drawn.paths.values()) {
+    const comments = lines.map((it) => ({ ...it, text: COMMENT.exec(it.text)?.[1] ?? "" }));
+    others.push(...differences("Comment", comments, change));
   }
   for (const { id, figure } of estimates) others.push(`${system.estimates[id]?.label}: ${figure}`);
   return { others, boxes: [...new Set(names)] };
+}
+
+/** The lines that a change adds or removes, and does not just move. */
+function differences(
+  title: string,
+  lines: readonly EditedLine<Change>[],
+  change: Change,
+): string[] {
+  const own = lines.filter((it) => it.change === change && it.text.trim() !== "");
+  const isMoved = ({ text, state }: EditedLine<Change>): boolean =>
+    own.some((it) => it.state !== state && it.text.trim() === text.trim());
+  const texts: string[] = [];
+  for (const { text, state } of own.filter((it) => !isMoved(it)))
+    texts.push(
+      `${title}: ${state === "added" ? "" : "no longer "}${text.replace(/^\s*(?:- )?/, "")}`,
+    );
+  return texts;
 }
 
 function rowOf(sheet: string, name: string): { kind: string; cells: string } | undefined {

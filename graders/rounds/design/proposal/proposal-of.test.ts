@@ -131,6 +131,18 @@ test("a change is refused whole, and the other changes stay", () => {
   expect(objections[0]).toContain("there is no line 40");
 });
 
+test("beside a refused change, one that needs a later change is still drawn", () => {
+  const { changes, unusedWords } = propose("Resize it. Break it. Keep going. Add it.", {
+    boxes: [
+      { name: "Sweeper", machines: 2, quote: "Resize it" },
+      { name: "Nobody", machines: 2, quote: "Break it" },
+      { name: "Web", machines: 2, quote: "Keep going" },
+    ],
+    renames: [{ box: "Counter", to: "Sweeper", quote: "Add it" }],
+  });
+  expect([changes.length, unusedWords]).toEqual([3, [["Break it.", "kata"]]]);
+});
+
 test("a change that changes nothing is not offered", () => {
   const quote = "Web has 30 machines";
   const { changes, unusedWords } = propose(quote, {
