@@ -1,6 +1,14 @@
 import { writeFileSync } from "node:fs";
 import { expect, test } from "vitest";
-import { revisionOf, scoreRound, type Session } from "../../../graders/rounds/index.ts";
+import { PACKAGE_ROOT } from "../../../graders/files/index.ts";
+import {
+  revisionOf,
+  scoreRound,
+  type Session,
+  transcriptOf,
+} from "../../../graders/rounds/index.ts";
+import { readPastRounds } from "../../../graders/study/past-rounds/read-past-rounds.ts";
+import { roundAnswers } from "../../../graders/study/past-rounds/round-answers.ts";
 import { INSERT, NEXT, questioned, WEB } from "./fixtures/led-round.ts";
 
 const stateOf = ({ open, questionNumber, probed, snapshots, drawings, hints }: Session) => ({
@@ -91,4 +99,28 @@ test("a twist that the drawing has led to is withdrawn, with its estimates", asy
   expect(session()).toMatchObject({ twist: undefined, open: { probe: { entry: "machineDies" } } });
   await api.endInterview({ id });
   expect(file("report.md")).not.toMatch(/twist/i);
+});
+
+test("the report and the transcript tell of an undo, and the log has only what happened", async () => {
+  const { api, id, say, session, file } = await questioned();
+  await say("Make it an insert.", INSERT, NEXT, "Fixed. Next?");
+  await api.undoDrawing({ id });
+  await api.endInterview({ id });
+  expect(file("report.md")).toMatch(/did not judge[^#]*1 drawing that you undid/);
+  expect(transcriptOf(session()).at(-1)).toContain("undid");
+  expect(file("session.jsonl")).not.toContain('"void"');
+});
+
+test("the user's progress files each answer as the report does", async () => {
+  const { api, id, say, session, workspace } = await questioned();
+  await say("Make it an insert.", INSERT, NEXT, "Fixed. Next?");
+  await api.undoDrawing({ id });
+  await say("Do make it an insert.", INSERT, NEXT, "Okay.");
+  for (let turn = 0; turn < 4; turn += 1) await say(`It is answer ${turn}.`, NEXT, "Okay.");
+  await api.endInterview({ id });
+  const cwd = workspace.name;
+  const ctx = { cwd, root: PACKAGE_ROOT, packs: [], stderr: process.stderr, now: () => new Date() };
+  const [past] = await readPastRounds(ctx, cwd);
+  expect(past?.discussion).not.toEqual([]);
+  expect(past).toMatchObject(roundAnswers(session()));
 });

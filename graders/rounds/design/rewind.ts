@@ -40,3 +40,13 @@ export function rewind(events: readonly SessionEvent[]): SessionEvent[] | undefi
   }
   return kept;
 }
+
+/** A log as its session has it, for a reader that needs no session. */
+export function countingEvents(log: readonly SessionEvent[]): SessionEvent[] {
+  let events: SessionEvent[] = [];
+  for (const event of log) {
+    if (event.kind === "rewound") events = rewind(events) ?? events;
+    events.push(event);
+  }
+  return events;
+}

@@ -25,6 +25,7 @@ export function notJudged({ session, score, unasked, wasRated }: Review, room: n
   );
   const empty = emptyParts(score);
   const { size } = new Set(unasked.map(({ key }) => key));
+  const undos = session.events.filter(({ kind }) => kind === "rewound").length;
   return [
     // The summary of the conversation says so too.
     !score.isByChallenges && !wasRated && words,
@@ -33,6 +34,8 @@ export function notJudged({ session, score, unasked, wasRated }: Review, room: n
       `${optional.length} of ${Object.keys(requests).length} requests, optional and not drawn in full: ${listWithin(optional, room * WORDS.requests).join("; ")}.`,
     size > 0 &&
       `${size} ${plural(size, "question")} that the interviewer did not get to. Your score lacks those points.`,
+    undos > 0 &&
+      `${undos} ${plural(undos, "drawing")} that you undid, and any result or question that followed. What you drew next may count as your first try.`,
     design === null && "Load and failures, which kata cannot compute for this worksheet.",
     design?.isComputed === false &&
       "Load and failures, which kata computes only once the required requests work.",

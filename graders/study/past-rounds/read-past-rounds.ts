@@ -2,6 +2,7 @@ import { join } from "node:path";
 import type { Context } from "../../model/context.ts";
 import { KataError } from "../../model/kata-error.ts";
 import { interviewFolder } from "../../rounds/design/interview-folder.ts";
+import { countingEvents } from "../../rounds/design/rewind.ts";
 import { type RoundAnswers, roundAnswers } from "./round-answers.ts";
 import { storedRounds } from "./stored-rounds.ts";
 
@@ -26,7 +27,7 @@ export async function readPastRounds(ctx: Context, workspace: string): Promise<P
       const { system, role } = events[0].setup;
       // The candidate of such a round was the user's partner.
       if (role === "interviewer") return [];
-      return { system, folder, at, ...roundAnswers({ events: [...events] }) };
+      return { system, folder, at, ...roundAnswers({ events: countingEvents(events) }) };
     } catch (error) {
       if (error instanceof KataError) return [];
       throw error;

@@ -12,7 +12,9 @@ export function snapshotsBefore(
   sheet: SheetView,
 ): UntimedEvent[] {
   const { isReactive, snapshots, open } = session;
-  if (!isReactive || event.kind === "snapshot" || sheet.isBlank("diagram")) return [];
+  // An undo would void its own copies.
+  const needsNone = event.kind === "snapshot" || event.kind === "rewound";
+  if (!isReactive || needsNone || sheet.isBlank("diagram")) return [];
   if (snapshots.has("own")) return watchSheet(session, sheet);
   const isLeading =
     event.kind === "probe" && (event.probe.topic === "weakness" || isChallenge(event.probe.entry));

@@ -10,7 +10,7 @@ export function transcriptOf(session: Session): string[] {
   for (const event of session.events) {
     if (event.kind === "handover") isAssisted = event.to === "assistant";
     // An assistant's own turns say what it has passed on of kata's words.
-    if (isAssisted && !["turn", "note", "hint"].includes(event.kind)) continue;
+    if (isAssisted && !["turn", "note", "hint", "rewound"].includes(event.kind)) continue;
     lines.push(...linesOf(session, event));
   }
   return lines.map((line) => line.replace(/\s+/g, " "));
@@ -37,6 +37,8 @@ function linesOf(session: Session, event: SessionEvent): string[] {
       return [`Interviewer: ${changeText(session)}`];
     case "hint":
       return ["(The candidate took a hint.)"];
+    case "rewound":
+      return ["(The candidate undid the last drawing. No result or question since then counts.)"];
     case "closed":
       return event.outcome === "fixed" ? ["(The candidate settled this in the design.)"] : [];
     default:

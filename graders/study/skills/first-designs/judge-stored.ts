@@ -41,10 +41,11 @@ export function judgeRound(workspace: string, folder: string): Promise<Undated |
     const { resumeSession } = await import("../../../rounds/design/resume-session.ts");
     const { firstSheet } = await import("../../../rounds/design/first-design/first-sheet.ts");
     const files = interviewFolder(join(workspace, folder));
-    const events = readSessionLog(files.log);
-    const { system, role } = events[0].setup;
+    const log = readSessionLog(files.log);
+    const { system, role } = log[0].setup;
     const definition = await openSystem(workspace, system);
-    const session = resumeSession(definition, events);
+    const session = resumeSession(definition, log);
+    const { events } = session;
     const text = firstSheet(session, readSheetFile(files.worksheet) ?? "");
     // A round is over, however much of it is drawn.
     const { isHalfDrawn: _, ...judged } = judgeSheet(
