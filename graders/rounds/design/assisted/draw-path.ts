@@ -14,7 +14,7 @@ const LISTED_STEP =
   /^(?!\s*(?:%%|(?:opt|alt|else|loop|par|and) ))(?:\s*\d+[.:)] +)?(?:([^:→]+?) ?→ ?)?/;
 
 /** The sheet with new steps for a request or a job. A name that is no request's names a job. @throws KataError `tool-refused` */
-export function drawPath(sheet: string, path: DictatedPath): DrawnItem {
+export function drawPath(sheet: string, path: DictatedPath & { isUnlisted?: boolean }): DrawnItem {
   const { request, steps, attributes = [], dropAttributes = [] } = path;
   const id = diagramIdFor(sheet, request);
   let roomy = sheet;
@@ -41,9 +41,12 @@ export function drawPath(sheet: string, path: DictatedPath): DrawnItem {
   } = keepAttributes(roomy, setDiagramText(roomy, fence, text), id, dropped);
   const after = diagramOf(drawn, id) ?? before;
   const isNewJob = id !== request && before.steps.length === 0;
-  // A client begins a request, so this name was meant for one.
+  // A client begins a request, so this name was meant for one, unless the task is known to lack it.
   const starter = findBox(readBoard(drawn), after.steps[0]?.from);
-  if (isNewJob && (starter === undefined || starter.kind === "client"))
+  if (
+    isNewJob &&
+    (starter === undefined || (starter.kind === "client" && path.isUnlisted !== true))
+  )
     throw unknownRequest(sheet, request);
   const stated = attributeNames(after);
   const unplaced = attributes

@@ -83,6 +83,9 @@ function drawAll(session: Session, before: string, changes: readonly Change[]): 
       request,
       steps: newLines(lines),
       quote,
+      isUnlisted: changes.some(({ edits }) =>
+        edits.paths?.some((it) => it.request === request && it.isUnlisted),
+      ),
       dropAttributes: readBoard(renamed).diagrams.flatMap(attributeNames),
     })),
   });

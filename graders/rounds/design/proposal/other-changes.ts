@@ -29,8 +29,9 @@ export function otherChanges(
   for (const box of boxes) {
     const [was, now] = [drawn.renamed, drawn.sheet].map((sheet) => rowOf(sheet, box.name));
     if (was?.cells === now?.cells) continue;
-    const kind = now === undefined || now.kind === was?.kind ? "" : `, of the kind ${now.kind}`;
-    others.push(`${was === undefined ? "New box: " : ""}${boxWords(box)}${kind}`);
+    if (was === undefined) others.push(`New ${now?.kind} box: ${boxWords(box)}`);
+    else if (now === undefined || now.kind === was.kind) others.push(boxWords(box));
+    else others.push(`${boxWords(box)}: ${now.kind} instead of ${was.kind}`);
     names.push(box.name);
   }
   const isClientReplaced =

@@ -159,7 +159,7 @@ test("a box, a table and a rename are told in kata's words", () => {
     parts: [{ part: "dataModel", text: "tags(id pk)", quote: "Add a table of tags" }],
   });
   expect(changes.map(({ others, boxes }) => [others, boxes])).toEqual([
-    [["MySQL becomes Cassandra", "Cassandra (8 shards), of the kind kv"], ["Cassandra"]],
+    [["MySQL becomes Cassandra", "Cassandra (8 shards): kv instead of sql"], ["Cassandra"]],
     [["Tables: tags(id pk)"], []],
   ]);
   expect(flows).toEqual([]);
@@ -247,4 +247,26 @@ test("a reason is unused too, but set apart, and a hesitation is not listed", ()
   });
   expect(unusedWords).toEqual([["That is safer.", undefined]]);
   expect(unused[0]!.isRemark).toBe(true);
+});
+
+test.for([
+  [true, ["a job 1 added 1: Web call (report)"]],
+  [false, []],
+] as const)(
+  "a client begins a job only if the model says that the task lacks that request (%s)",
+  ([isUnlisted, diff]) => {
+    const quote = "Users can report a link";
+    const paths = [{ request: "Report", steps: ["Client->>Web: report"], isUnlisted, quote }];
+    expect(propose(quote, { paths }).diff).toEqual(diff);
+  },
+);
+
+test("a case keeps the user's words", () => {
+  const quote = "Only count it if it is no bot";
+  const steps = ["opt [] it is no bot", "Web-)Kafka: send", "end"];
+  const { diff, objections } = propose(quote, {
+    paths: [{ request: "redirect", steps, replaces: [8], quote }],
+  });
+  expect(diff.at(-1)).toMatch(/added 6: Kafka send.*in the case “it is no bot”/);
+  expect(objections).toEqual([]);
 });

@@ -15,6 +15,10 @@ const Place = {
 const PathEdit = DictatedPath.pick({ request: true, quote: true }).extend({
   steps: DictatedPath.shape.steps.describe("Only the new lines: `API->>DB: write notes`"),
   ...Place,
+  isUnlisted: z
+    .boolean()
+    .optional()
+    .describe("For a client's request that the design does not list, under a new name"),
 });
 export type PathEdit = z.infer<typeof PathEdit>;
 
