@@ -1,26 +1,36 @@
 import { existsSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, onTestFinished } from "vitest";
+import { docsPage } from "../../../graders/files/docs-page.ts";
 import { IN_BROWSER, test } from "./chromium.ts";
 import { connectedTo, startMockModel } from "./mock-model.ts";
 import { openApp } from "./opened-app.ts";
 import { awkwardFolder } from "./run-cli.ts";
 import { seriousFaults } from "./serious-faults.ts";
+import { Tutorial } from "./tutorial.ts";
 
-const [READ, QUEUE] = ["A web service reads the links from Postgres.", "I also want Kafka."];
+const READ = "A web service looks in Redis first, and reads the link from Postgres on a miss.";
+const QUEUE = "Each click goes to Kafka.";
+const WISH = "Bots should not count.";
+const steps = [
+  "Client->>Web: visit",
+  "Web->>Redis: read links",
+  "opt miss",
+  "Web->>Postgres: read links",
+  "end",
+];
 const TRANSLATION = {
   boxes: [
     { name: "Web", kind: "service", quote: READ },
+    { name: "Redis", kind: "cache", quote: READ },
     { name: "Postgres", kind: "sql", quote: READ },
     { name: "Kafka", kind: "queue", quote: QUEUE },
   ],
   paths: [
-    {
-      request: "redirect",
-      steps: ["Client->>Web: visit", "Web->>Postgres: read links"],
-      quote: READ,
-    },
+    { request: "redirect", steps, quote: READ },
+    { request: "redirect", steps: ["Web-)Kafka: send"], quote: QUEUE },
   ],
+  unexpressed: [{ quote: WISH, why: "You did not say which box tells a bot from a person." }],
 };
 
 test("say, preview, leave one change out, accept and undo", IN_BROWSER, async ({ page }) => {
@@ -35,16 +45,19 @@ test("say, preview, leave one change out, accept and undo", IN_BROWSER, async ({
   await page.getByRole("button", { name: "Draw", exact: true }).click();
 
   // Outside the field, the letters would open quick add.
-  await page.getByRole("textbox", { name: "Say it" }).pressSequentially(`${READ} ${QUEUE}\n`);
-  await expect.poll(boxes).toEqual(["Client", "Web", "Postgres", "Kafka"]);
-  await expect.poll(() => page.locator(".proposal .arrow.new .plus").count()).toBe(2);
+  await page
+    .getByRole("textbox", { name: "Say it" })
+    .pressSequentially(`${READ} ${QUEUE} ${WISH}\n`);
+  await expect.poll(boxes).toEqual(["Client", "Web", "Redis", "Postgres", "Kafka"]);
+  await expect.poll(() => page.locator(".proposal .arrow.new .plus").count()).toBe(4);
+  await new Tutorial(docsPage("guide/model.md")).picture(page);
   expect(await seriousFaults(page)).toEqual([]);
   await page.getByRole("button", { name: "Leave out change b" }).click();
   expect(saved()).not.toContain("Postgres");
 
   await page.getByRole("button", { name: "Accept 1 change" }).click();
   await expect.poll(saved).toContain("Web->>Postgres");
-  expect(await boxes()).toEqual(["Client", "Web", "Postgres"]);
+  expect(await boxes()).toEqual(["Client", "Web", "Redis", "Postgres"]);
   await page.keyboard.press("Control+z");
   await expect.poll(boxes).toEqual(["Client"]);
   await expect.poll(saved).not.toContain("Postgres");

@@ -4,7 +4,7 @@ import { join } from "node:path";
 import { PACKAGE_ROOT } from "../../../../graders/files/package-root.ts";
 
 /* `npm run pictures`: retakes the screenshots, by running the tests that follow the README and the tutorials. */
-const TESTS = ["e2e/front-page", "e2e/getting-started", "e2e/first-design"];
+const TESTS = ["e2e/front-page", "e2e/getting-started", "e2e/first-design", "e2e/app-say-it"];
 const FOLDER = join(PACKAGE_ROOT, "docs/pictures");
 
 const vitest = join(PACKAGE_ROOT, "node_modules/vitest/vitest.mjs");
