@@ -15,6 +15,7 @@ const EXEMPT = {
   "tests, benchmarks and build steps": [
     "cli/dev/bench/",
     "cli/dev/e2e/",
+    "cli/dev/local-models/",
     "cli/dev/main-path/",
     "cli/dev/site/main-path/",
     "graders/fixtures/",
