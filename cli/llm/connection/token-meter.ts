@@ -5,7 +5,7 @@ import { dateOf } from "../../../graders/study/index.ts";
 import type { TokenUsage } from "../../workspace/api/model/connection.ts";
 import type { Reserve, Tokens } from "../client/tokens.ts";
 
-/** Tokens per day: about five mock interviews. */
+/** Tokens per day: enough for a few long mock interviews. */
 const DEFAULT_LIMIT = 5_000_000;
 const NO_TOKENS: Tokens = { input: 0, cached: 0, output: 0, estimated: 0 };
 
