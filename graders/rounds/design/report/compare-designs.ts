@@ -12,6 +12,8 @@ import type { System } from "../../../designs/task/system.ts";
 import { sheetSubject } from "../../../worksheets/sheet-subject.ts";
 import type { ReportPart } from "./report-part.ts";
 import { pointsOf, type RoundScore } from "./score-round.ts";
+import { obstacleOf, sheetAgenda } from "./sheet-agenda.ts";
+import { REQUESTS_ENTRY } from "../../../designs/review/agenda/agenda.ts";
 
 type Side = ReadonlyMap<string, string>;
 
@@ -45,11 +47,13 @@ export function compareDesigns(score: RoundScore): ReportPart[] {
         requestsOf(score.system, it, score.isByChallenges ? (sheets.first ?? it) : it),
       ),
     ),
+    ...untestedLines("first", score.system, sheets.first ?? "", first),
+    ...untestedLines("final", score.system, sheets.final, final),
     ...table(
       "test",
-      [first, final].map(faultsOf),
+      [faultsOf(first, final), faultsOf(final, first)],
       ([, ...sides]) =>
-        sides.some((it) => ![HOLDS, OPEN, "-"].includes(it)) ||
+        sides.some((it) => ![HOLDS, OPEN, UNTESTED, "-"].includes(it)) ||
         (score.isByChallenges && sides[1] === OPEN),
     ),
   ];
@@ -58,6 +62,21 @@ export function compareDesigns(score: RoundScore): ReportPart[] {
 
 const HOLDS = "no fault";
 const OPEN = "not judged";
+const UNTESTED = "not tested";
+
+/** Why most tests have not run on a design, if so. */
+function untestedLines(
+  name: string,
+  system: System,
+  sheet: string,
+  report: WorksheetReport,
+): string[] {
+  if (report.design?.isComputed !== false) return [];
+  const requests = sheetAgenda(system, sheet, report).find(({ id }) => id === REQUESTS_ENTRY);
+  const obstacle = requests && obstacleOf(requests);
+  const why = obstacle === undefined ? "" : ` It stopped at this: ${obstacle}`;
+  return [`kata could not run most of its tests on your ${name} design.${why}`];
+}
 
 function boxesOf({ design }: WorksheetReport): Side {
   return new Map(
@@ -106,11 +125,15 @@ function withoutAttributes(step: Step): string {
   return parts.map(({ words }) => words).join(" + ") || comment;
 }
 
-function faultsOf({ design }: WorksheetReport): Side {
-  return new Map(
-    design?.checks.map(({ label, faults }) => {
-      const known = faults.filter(({ isQuestion }) => isQuestion !== true);
-      return [label, known.map(statementOf).join("\n") || (faults.length === 0 ? HOLDS : OPEN)];
-    }),
-  );
+/** Until every request works, most checks are missing, and the others have run only in part. */
+function faultsOf({ design }: WorksheetReport, other: WorksheetReport): Side {
+  const isComputed = design?.isComputed === true;
+  const side = new Map<string, string>();
+  if (!isComputed) for (const { label } of other.design?.checks ?? []) side.set(label, UNTESTED);
+  for (const { label, faults } of design?.checks ?? []) {
+    const known = faults.filter(({ isQuestion }) => isQuestion !== true);
+    if (faults.length === 0) side.set(label, isComputed ? HOLDS : UNTESTED);
+    else side.set(label, known.map(statementOf).join("\n") || OPEN);
+  }
+  return side;
 }

@@ -47,3 +47,17 @@ test("a step is right only in the request that fails", () => {
     resultOf(sheet, { box: to, step: { request, from, text: "" } }).state;
   expect([stateIn("shorten"), stateIn("redirect")]).toEqual(["right", "missed"]);
 });
+
+test.each([
+  [
+    "a box of unknown kind",
+    "Web->>MySQL: read clicks",
+    "Web->>Nightly: go\nNightly->>MySQL: read clicks",
+  ],
+  ["an open challenge", ", expired=compared", ""],
+])("with %s, the pick is neither wrong nor free of failures", (_, old, now) => {
+  expect(resultOf(shortenerSheet().replace(old, now), { box: "Kafka" })).toEqual({
+    state: "untested",
+    text: expect.stringContaining("cannot say whether that box fails"),
+  });
+});

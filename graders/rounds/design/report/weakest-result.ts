@@ -5,11 +5,12 @@ import { sheetAgenda } from "./sheet-agenda.ts";
 import type { WeakestPick } from "../session-event.ts";
 import type { Session } from "../session.ts";
 import { failurePlace, isPicked } from "../weakest/failure-place.ts";
+import type { WorksheetReport } from "../../../designs/review/points/worksheet-report.ts";
 
 /** Whether the candidate knew where their first design was weakest. */
 export interface WeakestResult {
-  /** `no-failure`: kata found none in the first design, so no pick was right or wrong. */
-  readonly state: "right" | "missed" | "no-failure" | "no-pick";
+  /** With `no-failure` in the first design, or with parts of it `untested`, no pick was right or wrong. */
+  readonly state: "right" | "missed" | "no-failure" | "untested" | "no-pick";
   readonly text: string;
 }
 
@@ -39,15 +40,25 @@ export function weakestResult(session: Session, score: RoundScore): WeakestResul
     return { state: "right", text };
   }
   const [worst] = failures;
-  if (worst === undefined) {
+  const place = pick.step === undefined ? "that box" : "that step";
+  const elsewhere = worst && ` It found this${placeText(worst)}: ${asSentence(worst.headline)}`;
+  if (!isFullyTested(first)) {
+    const text = `${picked}. kata could not run all its tests on your first design, so it cannot say whether ${place} fails.`;
+    return { state: "untested", text: text + (elsewhere ?? "") };
+  }
+  if (elsewhere === undefined) {
     const design = whenAsked.length === 0 ? "" : ", with the details that you gave later";
-    const text = `${picked}. kata found no failure in what it can test of your first design${design}.`;
+    const text = `${picked}. kata's tests found no failure at ${place} in your first design${design}.`;
     return { state: "no-failure", text };
   }
-  return {
-    state: "missed",
-    text: `${picked}, but kata found no failure there. It found this${placeText(worst)}: ${asSentence(worst.headline)}`,
-  };
+  return { state: "missed", text: `${picked}, but kata found no failure at ${place}.${elsewhere}` };
+}
+
+function isFullyTested({ design }: WorksheetReport): boolean {
+  return (
+    design?.isComputed === true &&
+    design.challenges.every(({ state }) => state === "passed" || state === "failed")
+  );
 }
 
 /** The answer often comes with a repair, which then is part of the first design. A correction in its place says that these were misdrawn. */

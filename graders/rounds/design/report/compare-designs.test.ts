@@ -1,0 +1,31 @@
+import { expect, test } from "vitest";
+import { withEvents } from "../../../fixtures/logged-round.ts";
+import { shortenerSheet } from "../../../fixtures/round-sheets.ts";
+import { compareDesigns } from "./compare-designs.ts";
+import { scoreRound } from "./score-round.ts";
+
+/** Each paragraph, and each row as its cells. */
+function compared(first: string, final: string): (string | readonly string[])[] {
+  const session = withEvents([{ kind: "snapshot", of: "own", text: first }]);
+  const blocks = compareDesigns(scoreRound(session, final)).flatMap((it) => it.blocks);
+  return blocks.flatMap((it): readonly (string | readonly string[])[] =>
+    typeof it === "string" ? [it] : "rows" in it ? it.rows : [],
+  );
+}
+
+test("a test that has not run on the first design does not read as passed", () => {
+  const final = shortenerSheet({ copies: "1" }).replace("mode=insert", "mode=overwrite");
+  const unclear = final.replace(
+    "Web->>MySQL: read clicks",
+    "Web->>Nightly: go\nNightly->>MySQL: read clicks",
+  );
+  const lines = compared(unclear, final);
+  expect(lines).toContainEqual(["Shorten a URL", "not tested", expect.stringContaining("same ID")]);
+  expect(lines).toContainEqual(["A machine dies", "not tested", expect.stringContaining("MySQL")]);
+  expect(lines).toContainEqual(expect.stringMatching(/tests on your first design\..*Nightly/));
+  expect(compared(shortenerSheet(), final)).toContainEqual([
+    "Shorten a URL",
+    "no fault",
+    expect.any(String),
+  ]);
+});
