@@ -13,6 +13,7 @@ import type { Resources } from "./read-resources.ts";
 import type { Review } from "./review-round.ts";
 import { designSummary, judgeOfTalk, type Summary } from "./summaries.ts";
 import { challengeItem, practiceItem, type WorkItem } from "./work-items.ts";
+import { assistantNoun } from "../../rounds/design/assisted/assistant-noun.ts";
 
 /** The parts of the first page that differ where the challenges decide the pass. */
 interface ChallengePage extends Results {
@@ -104,7 +105,7 @@ function designText({ session }: Review, score: RoundScore, verdict: LevelVerdic
     firstPoints !== points && `Your first design got ${firstPoints}.`,
     !best.reached && `A design that does not pass stays below ${PASS_MARK_PERCENT}.`,
     verdict.isMet && session.setup.level !== "staff" && promotion,
-    session.drawings.length > 0 && "Your assistant drew the worksheet.",
+    session.drawings.length > 0 && `Your ${assistantNoun(session)} drew the worksheet.`,
   ];
   return sentences.filter((it) => it !== false).join(" ") || "Your design passes.";
 }

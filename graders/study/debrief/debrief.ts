@@ -24,6 +24,7 @@ import {
   type Summary,
 } from "./summaries.ts";
 import { practiceItem, type WorkItem } from "./work-items.ts";
+import type { AssistantNoun } from "../../rounds/design/assisted/assistant-noun.ts";
 
 const WORDS = { question: 24, questions: 54 };
 /** Each face adds headings, which take another 20. */
@@ -39,7 +40,7 @@ export interface Debrief extends Partial<Results> {
   readonly reached?: {
     readonly level: ReachedLevel | undefined;
     readonly conversation: ReachedLevel | undefined;
-    readonly rater: "assistant" | "friend";
+    readonly rater: AssistantNoun | "friend";
   };
   /** What the headline rests on. */
   readonly reasons: readonly string[];

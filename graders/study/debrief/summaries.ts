@@ -3,6 +3,7 @@ import { sum } from "../../designs/quantity/score.ts";
 import { plural } from "../../model/plural.ts";
 import { pointsOf, type RoundScore } from "../../rounds/design/report/score-round.ts";
 import type { Review } from "./review-round.ts";
+import { assistantNoun } from "../../rounds/design/assisted/assistant-noun.ts";
 
 const MINUTE_MS = 60_000;
 
@@ -71,7 +72,7 @@ export function designSummary(review: Review): Summary {
       `Your first design, with your first answers about its details, scored ${firstCount}.`,
     best !== final &&
       `This is your score before the twist. With the twist's numbers, it would be ${pointsOf(final)}.`,
-    session.drawings.length > 0 && "Your assistant drew the worksheet.",
+    session.drawings.length > 0 && `Your ${assistantNoun(session)} drew the worksheet.`,
   ];
   return {
     title,

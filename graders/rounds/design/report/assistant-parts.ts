@@ -4,29 +4,36 @@ import type { Session } from "../session.ts";
 import { clockText } from "../speech.ts";
 import { assistantOpinion } from "../assisted/assistant-opinion.ts";
 import type { ReportPart } from "./report-part.ts";
+import { assistantNoun } from "../assisted/assistant-noun.ts";
 
 /* The parts that a report has only if the user's assistant led the round. */
 
-export function conversationPart({ events }: Session): ReportPart {
-  const items = events.flatMap((event) =>
+export function conversationPart(session: Session): ReportPart {
+  const items = session.events.flatMap((event) =>
     event.kind === "turn"
       ? `${clockText(event.at)} ${event.speaker === "candidate" ? "You" : "Interviewer"}: ${oneLine(event.text)}`
       : [],
   );
+  // In the app, the model has no hand in the record.
+  const source =
+    assistantNoun(session) === "model"
+      ? "As you and your model wrote it:"
+      : "As your assistant recorded it:";
   return {
     title: "Conversation",
-    blocks: items.length === 0 ? [] : ["As your assistant recorded it:", { items }],
+    blocks: items.length === 0 ? [] : [source, { items }],
   };
 }
 
 /** The words that the assistant quoted for each part, without the drawings that it took back. */
-export function sourcesPart({ drawings }: Session): ReportPart {
-  const rows = drawings.flatMap(drawnFrom).map(({ parts, words }) => [parts, words]);
+export function sourcesPart(session: Session): ReportPart {
+  const rows = session.drawings.flatMap(drawnFrom).map(({ parts, words }) => [parts, words]);
   const caution =
     "kata checked that you said these words, but not what they mean. Where they only agree with the interviewer, the idea was not yours.";
+  const head = [`your ${assistantNoun(session)} drew`, "you said"];
   return {
     title: "What each drawn part rests on",
-    blocks: rows.length === 0 ? [] : [caution, { head: ["your assistant drew", "you said"], rows }],
+    blocks: rows.length === 0 ? [] : [caution, { head, rows }],
   };
 }
 
@@ -47,8 +54,7 @@ export function opinionParts(session: Session): ReportPart[] {
       [reason, nextStep && `Next step: ${nextStep}`].filter(Boolean).join("\n"),
     ];
   });
-  const caution =
-    "Your assistant wrote this part, and it enters no score or ranking. kata checked only that each quotation is in the recorded conversation.";
+  const caution = `Your ${assistantNoun(session)} wrote this part, and it enters no score or ranking. kata checked only that each quotation is in the recorded conversation.`;
   return [
     {
       title: "A model's opinion",

@@ -5,17 +5,19 @@ import { clockText, titleOf } from "../speech.ts";
 import type { DiscussionQuestion } from "./discussion.ts";
 import type { Exchange } from "./exchanges.ts";
 import type { ReportPart } from "./report-part.ts";
+import type { AssistantNoun } from "../assisted/assistant-noun.ts";
 
 /** A question with the candidate's answer beside ours. */
 export function exchangeBlocks(
   exchange: Exchange,
   previous: Exchange | undefined,
   discussed: DiscussionQuestion | undefined,
+  noun: AssistantNoun,
 ): ReportPart["blocks"] {
   const { at, worked, probe, events } = exchange;
   const isInOwnWords = exchange.isAssisted && !events.some(({ kind }) => kind === "handover");
   const ask = isInOwnWords ? topicOf(exchange) : exchange.ask;
-  const yours = answerLines(events, isInOwnWords);
+  const yours = answerLines(events, isInOwnWords, noun);
   // A question about what the candidate meant has no answer of ours.
   const columns = worked === "" || probe?.key.startsWith("exact") === true ? 1 : 2;
   return [
@@ -42,7 +44,11 @@ function topicOf({ ask, probe, events }: Exchange): string {
 }
 
 /** Each reply follows the words that it answers, since an interviewer asks more than the question's first line. */
-function answerLines(events: readonly SessionEvent[], isAssisted: boolean): string[] {
+function answerLines(
+  events: readonly SessionEvent[],
+  isAssisted: boolean,
+  noun: AssistantNoun,
+): string[] {
   const lines: string[] = [];
   const isSpoken = events.some(({ kind }) => kind === "spoken");
   const wasAsked = events.some((it) => candidateText(it) !== "");
@@ -62,7 +68,7 @@ function answerLines(events: readonly SessionEvent[], isAssisted: boolean): stri
       lines.push(`(Not asked, since you had said: "${event.quote}")`);
     else if (event.kind === "drawn" && !wasAsked && isSettled)
       lines.push(
-        `(Not asked: your assistant drew the answer from "${event.quotes.join('" and "')}")`,
+        `(Not asked: your ${noun} drew the answer from "${event.quotes.join('" and "')}")`,
       );
     else if (event.kind === "closed" && event.outcome === "fixed" && !isSpoken && !isAssisted)
       lines.push(event.unsettled ? `(${event.text})` : "(You settled it on your worksheet.)");

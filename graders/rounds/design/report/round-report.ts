@@ -8,6 +8,7 @@ import { exchangeBlocks, noteLines } from "./exchange-blocks.ts";
 import { exchangesOf } from "./exchanges.ts";
 import type { ReportPart } from "./report-part.ts";
 import type { RoundScore } from "./score-round.ts";
+import { assistantNoun } from "../assisted/assistant-noun.ts";
 
 const MINUTE_MS = 60_000;
 
@@ -20,10 +21,11 @@ export function roundReport(session: Session, score: RoundScore | undefined): Re
   const { exchanges, others } = exchangesOf(session);
   const discussion = discussionOf(session);
   const twist = session.events.find(({ kind }) => kind === "twist");
+  const noun = assistantNoun(session);
   const notes = others.flatMap((event) => {
     // Only an assistant's events have the real time, and it need not pass on all of an answer.
     const isLookedUp = event.kind === "question" && event.epochMs !== undefined;
-    const source = isLookedUp ? "Your assistant looked up: " : "";
+    const source = isLookedUp ? `Your ${noun} looked up: ` : "";
     return noteLines(event).map((line) => `${clockText(event.at)} ${source}${line}`);
   });
   const parts: ReportPart[] = [
@@ -35,6 +37,7 @@ export function roundReport(session: Session, score: RoundScore | undefined): Re
           exchange,
           exchanges[at - 1],
           discussion.find(({ id }) => id === exchange.id),
+          noun,
         ),
       ),
     },

@@ -18,27 +18,27 @@ const WAYS: Readonly<Record<string, (system: string) => Way>> = {
 };
 
 /** Those that the candidate did not take back come first. */
-export function falseClaimItems({ falseClaims }: Rating): WorkItem[] {
+export function falseClaimItems({ rater, falseClaims }: Rating): WorkItem[] {
   const rank = ({ wasRetracted }: FalseClaim): number => Number(wasRetracted === true);
   return falseClaims
     .toSorted((a, b) => rank(a) - rank(b))
     .map(({ quote, correction, wasRetracted = false }) => ({
       kind: "false-claim",
       tone: wasRetracted ? "warn" : "bad",
-      label: "False, in your assistant's opinion",
+      label: `False, in your ${rater}'s opinion`,
       title: `You said: “${oneLine(quote)}”`,
       text: `${wasRetracted ? "You took it back. " : ""}Correction: ${oneLine(correction)}`,
     }));
 }
 
-export function concernItems({ concerns }: Rating, kind: Concern["kind"]): WorkItem[] {
+export function concernItems({ rater, concerns }: Rating, kind: Concern["kind"]): WorkItem[] {
   const isFlaw = kind === "design flaw";
   return concerns
     .filter((it) => it.kind === kind)
     .map(({ quote, problem }) => ({
       kind: "concern",
       tone: isFlaw ? "bad" : "warn",
-      label: `${isFlaw ? "A flaw" : "A weak answer"}, in your assistant's opinion`,
+      label: `${isFlaw ? "A flaw" : "A weak answer"}, in your ${rater}'s opinion`,
       title: `You said: “${oneLine(quote)}”`,
       text: oneLine(problem),
     }));

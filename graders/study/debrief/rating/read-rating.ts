@@ -3,6 +3,10 @@ import type { FriendResult } from "../../../rounds/design/friend/friend-result.t
 import { assistantOpinion } from "../../../rounds/design/assisted/assistant-opinion.ts";
 import type { Concern, FalseClaim, RubricRating } from "../../../rounds/design/session-event.ts";
 import type { Session } from "../../../rounds/design/session.ts";
+import {
+  type AssistantNoun,
+  assistantNoun,
+} from "../../../rounds/design/assisted/assistant-noun.ts";
 
 export type RatedSkill = System["rubric"][number] & {
   readonly score: number;
@@ -12,7 +16,7 @@ export type RatedSkill = System["rubric"][number] & {
 
 /** What somebody who heard the interview thought of the conversation. */
 export interface Rating {
-  readonly rater: "assistant" | "friend";
+  readonly rater: AssistantNoun | "friend";
   /** The rows of the rubric that have a score. */
   readonly skills: readonly RatedSkill[];
   readonly falseClaims: readonly FalseClaim[];
@@ -28,7 +32,12 @@ export function readRating(session: Session, friend?: FriendResult): Rating | un
   const opinion = assistantOpinion(session);
   if (opinion === undefined) return undefined;
   const { ratings, falseClaims = [], concerns = [] } = opinion;
-  return { rater: "assistant", skills: skillsOf(session, ratings), falseClaims, concerns };
+  return {
+    rater: assistantNoun(session),
+    skills: skillsOf(session, ratings),
+    falseClaims,
+    concerns,
+  };
 }
 
 function skillsOf({ system }: Session, ratings: readonly RubricRating[]): RatedSkill[] {

@@ -11,8 +11,7 @@ import { conversationLevel } from "./conversation-level.ts";
 import { concernItems, falseClaimItems, oneLine, skillItems } from "./rating-items.ts";
 import { type Rating, readRating } from "./read-rating.ts";
 
-const MISSED_FLAW =
-  "Your assistant sees a flaw that kata's tests did not find, and that costs no points.";
+const MISSED_FLAW = "sees a flaw that kata's tests did not find, and that costs no points.";
 const RULE = "Your level is the lower of the two.";
 
 /**
@@ -31,7 +30,7 @@ export function withRating(debrief: Debrief, session: Session, friend?: FriendRe
   const highestShown = REACHED_LEVELS.findLast((it) => it === level || it === setup.level);
   const skills = skillItems(rating, setup.level, system.slug);
   const flaws = concernItems(rating, "design flaw");
-  const missed = flaws.length === 0 ? "" : ` ${MISSED_FLAW}`;
+  const missed = flaws.length === 0 ? "" : ` Your ${rater} ${MISSED_FLAW}`;
   const opinion = {
     title: `Your ${rater}'s opinion`,
     text: friend ? ratingSummary(system.rubric, friend) : tallyOf(rating, setup.level),
