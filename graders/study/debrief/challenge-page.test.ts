@@ -7,6 +7,7 @@ import { LEVELS, type UntimedEvent } from "../../rounds/design/session-event.ts"
 import { debriefOf } from "./debrief.ts";
 import { levelVerdict } from "./level-verdict.ts";
 import { readResources } from "./read-resources.ts";
+import { asked } from "../../fixtures/logged-round.ts";
 
 const SOUND = sheetWith(SHORTENER, "answer.md");
 const COLLIDING = SOUND.replace(
@@ -66,4 +67,17 @@ test.each([
   const challenges = states.map((state) => ({ id: "", title: "", state, finding: undefined }));
   const results = { challenges, basics: [] };
   expect(LEVELS.filter((it) => levelVerdict(it, 90, firstPoints, results).isMet)).toEqual(levels);
+});
+
+test("a challenge that passes without an answer is listed once, with both facts", () => {
+  const probe = { key: "entry.manyLinks", entry: "manyLinks", ask: "How?", boxes: [], hint: "" };
+  const talk: UntimedEvent = {
+    kind: "probe",
+    probe: { ...probe, topic: "talk", worked: "Shard." },
+  };
+  const { challenges, unanswered } = debriefAfter(SOUND, [talk, ...asked("Why a cache?")], SOUND);
+  expect(unanswered).toEqual(["Why a cache?"]);
+  expect(challenges?.filter(({ finding }) => finding?.includes("did not explain"))).toMatchObject([
+    { id: "manyLinks", state: "first-design" },
+  ]);
 });

@@ -25,6 +25,7 @@ import {
 } from "./summaries.ts";
 import { practiceItem, type WorkItem } from "./work-items.ts";
 import type { AssistantNoun } from "../../rounds/design/assisted/assistant-noun.ts";
+import { splitUnanswered } from "./unanswered-challenges.ts";
 
 const WORDS = { question: 24, questions: 54 };
 /** Each face adds headings, which take another 20. */
@@ -78,10 +79,14 @@ export function debriefOf(
   const review = reviewRound(session, score, discussion);
   if (score?.isByChallenges === true) {
     // The list of challenges says which of them were left open, or never asked.
-    const unanswered = discussion.flatMap(({ ask, isAnswered }) => (isAnswered ? [] : ask));
     const results = challengePage(review, score, resources);
+    const { challenges, unanswered } = splitUnanswered(review, results.challenges);
     const rest = { ...review, unasked: [], unanswered };
-    const page = fitted((room) => ({ ...firstPage(rest, resources, room), ...results }));
+    const page = fitted((room) => ({
+      ...firstPage(rest, resources, room),
+      ...results,
+      challenges,
+    }));
     return { ...page, discussion, details: roundReport(session, score) };
   }
   const page = fitted((room) => firstPage(review, resources, room));
