@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import { PACKAGE_ROOT } from "../../files/package-root.ts";
 import { sheetWith } from "../../fixtures/played-round.ts";
-import { SHORTENER } from "../../fixtures/round-sheets.ts";
+import { SHORTENER, shortenerSheet } from "../../fixtures/round-sheets.ts";
 import { newSession } from "../../fixtures/typed-session.ts";
 import { LEVELS, type UntimedEvent } from "../../rounds/design/session-event.ts";
 import { debriefOf } from "./debrief.ts";
@@ -80,4 +80,21 @@ test("a challenge that passes without an answer is listed once, with both facts"
   expect(challenges?.filter(({ finding }) => finding?.includes("did not explain"))).toMatchObject([
     { id: "manyLinks", state: "first-design" },
   ]);
+});
+
+test("a box with too few machines is named as the cause, in place of the usual techniques", () => {
+  const sheet = shortenerSheet().replace("| 30 |", "| 6 |");
+  expect(debriefAfter(sheet, [], sheet).workOn).toMatchObject([
+    {
+      title: "Everybody reads one viral link",
+      text: expect.stringMatching(/Web is at \d+% of its capacity: it has 6 machines/),
+      nextStep: "Send this box fewer requests, or give it more capacity.",
+    },
+  ]);
+});
+
+test("only kata's own interviewer knows that a challenge was never asked", () => {
+  const turn: UntimedEvent = { kind: "turn", speaker: "interviewer", text: "Can keys collide?" };
+  const labels = [[], [turn]].map((it) => debriefAfter(COLLIDING, it, COLLIDING).workOn[0]?.label);
+  expect(labels).toEqual(["Fails, never asked", "Fails, not posed by kata"]);
 });

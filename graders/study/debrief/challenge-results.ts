@@ -10,9 +10,11 @@ import type { RoundScore } from "../../rounds/design/report/score-round.ts";
 import {
   agendaWithBases,
   obstacleOf,
+  overloadIn,
   sheetAgenda,
 } from "../../rounds/design/report/sheet-agenda.ts";
 import type { Session } from "../../rounds/design/session.ts";
+import { adviceOn } from "../../designs/rules/capacity/overload.ts";
 
 /** For a finding whose message names no lesson. */
 const TOPIC_LESSONS: Readonly<Record<string, Lesson>> = {
@@ -38,10 +40,18 @@ export interface ChallengeResult {
   readonly isOpen?: boolean;
   /** Whether the final design passes it, although the design whose score counts does not. */
   readonly isFixedLate?: boolean;
-  /** The check that failed, and the lesson on that failure. */
-  readonly cause?:
-    | { readonly check: string; readonly rule: string; readonly lesson: Lesson | undefined }
-    | undefined;
+  /** Whether an assistant led the interview, and so may have asked about it without kata. */
+  readonly wasAssisted?: boolean;
+  readonly cause?: Cause | undefined;
+}
+
+/** The check that failed, and the lesson on that failure. */
+interface Cause {
+  readonly check: string;
+  readonly rule: string;
+  readonly lesson: Lesson | undefined;
+  /** What helps if a box is too small, which a challenge's usual techniques may not change. */
+  readonly remedy?: string | undefined;
 }
 
 export interface Results {
@@ -98,6 +108,7 @@ export function resultsOf(
     return flaw === undefined ? {} : { flaw, wasRaised: probes.length > 0 };
   };
 
+  const wasAssisted = session.events.some(({ kind }) => kind === "turn");
   const challenges: ChallengeResult[] = [];
   const basics: ChallengeResult[] = [];
   for (const entry of agenda) {
@@ -116,11 +127,27 @@ export function resultsOf(
         final.design?.challenges.some((it) => it.id === id && it.state === "passed") === true;
       const isOpen = state === "failed" && challenge.state !== "failed";
       const flaw = isCleared ? pastFlawOf(id) : { flaw: flawOf(entry), isOpen, isFixedLate };
-      challenges.push({ id, title, state, basis, finding: said, ...flaw, cause: causeOf(source) });
+      challenges.push({
+        id,
+        title,
+        state,
+        basis,
+        finding: said,
+        ...flaw,
+        wasAssisted,
+        cause: causeOf(source),
+      });
     } else if (items.length > 0 && isOptional !== true) {
       const ifOpen = isReactive ? "never-asked" : "not-checked";
       const state = asked.has(id) || isOwnGap(session, entry) ? "failed" : ifOpen;
-      basics.push({ id, title, state, finding: obstacleOf(entry), cause: causeOf(entry) });
+      basics.push({
+        id,
+        title,
+        state,
+        finding: obstacleOf(entry),
+        wasAssisted,
+        cause: causeOf(entry),
+      });
     }
   }
   const fixedBasics = firstAgenda.flatMap((entry): ChallengeResult | [] => {
@@ -147,12 +174,13 @@ function flawOf(entry: AgendaEntry | undefined): string | undefined {
   return entry?.items.some(({ kind }) => kind === "failure") ? obstacleOf(entry) : undefined;
 }
 
-function causeOf(entry: AgendaEntry | undefined): ChallengeResult["cause"] {
+function causeOf(entry: AgendaEntry | undefined): Cause | undefined {
   const finding = (entry?.items.find(({ kind }) => kind === "failure") ?? entry?.items[0])
     ?.findings[0];
   if (finding === undefined) return undefined;
   const { lesson = TOPIC_LESSONS[finding.topic ?? ""] } = messageOf(finding);
-  return { check: finding.check, rule: finding.rule, lesson };
+  const load = overloadIn(finding);
+  return { check: finding.check, rule: finding.rule, lesson, remedy: load && adviceOn(load).hint };
 }
 
 /** Whether a fault elsewhere kept kata from running the challenge. */

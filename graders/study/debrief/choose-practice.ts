@@ -57,6 +57,7 @@ export function practiceFor(
   { stages }: Resources,
 ): Practice {
   const stage = stages.find((it) => it.id !== undefined && it.id === challenge?.stage);
+  if (cause?.remedy !== undefined) return { title, why: cause.remedy, ...reading(LESSONS.sizing) };
   // Any box can fail at the peak, so a stage with that check may be about another box.
   if (cause?.lesson && (cause.check === "peak" || !stage || stageFor(cause, [stage]) === -1))
     return {

@@ -26,6 +26,7 @@ export function resultLook({
   wasRaised,
   isOpen,
   isFixedLate,
+  wasAssisted,
 }: {
   readonly state: keyof typeof RESULT_STATES;
   readonly basis?: Basis | undefined;
@@ -33,12 +34,19 @@ export function resultLook({
   readonly wasRaised?: boolean;
   readonly isOpen?: boolean;
   readonly isFixedLate?: boolean;
+  readonly wasAssisted?: boolean;
 }): ResultLook {
   if (state === "with-help") return RESULT_STATES[state];
   if (isFixedLate === true) return { label: "Passed only after the twist", tone: "warn" };
   if (isOpen === true) return { label: "Left open", tone: "bad" };
+  // An assistant also asks questions of its own, whose topic kata cannot tell.
   if (state === "never-asked" && flaw !== undefined)
-    return { label: "Fails, never asked", tone: "bad" };
+    return {
+      label: `Fails, ${wasAssisted === true ? "not posed by kata" : "never asked"}`,
+      tone: "bad",
+    };
+  if (state === "never-asked" && wasAssisted === true)
+    return { label: "Not posed by kata", tone: undefined };
   if (wasRaised === true && state !== "on-your-word")
     return {
       label: `${state === "first-design" ? "Settled" : "Fixed"} after a question`,

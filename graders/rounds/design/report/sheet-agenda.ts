@@ -9,6 +9,8 @@ import type { System } from "../../../designs/task/system.ts";
 import { asSentence } from "../../../designs/text/phrases.ts";
 import { withBasesOfPasses } from "../../../worksheets/bases-of-passes.ts";
 import { sheetSubject } from "../../../worksheets/sheet-subject.ts";
+import type { Finding } from "../../../designs/rules/check.ts";
+import { type Overload, overloaded } from "../../../designs/rules/capacity/overload.ts";
 
 /** What Review lists for a graded sheet. @param set the assumptions that were changed for the grade */
 export function sheetAgenda(
@@ -39,7 +41,17 @@ export function agendaWithBases(
 /** Why an entry has not passed: its worst failure, or else what is open or unverified. */
 export function obstacleOf({ items, challenge }: AgendaEntry): string | undefined {
   const { failure } = items.find((it) => it.kind === "failure") ?? {};
-  if (failure !== undefined) return `${asSentence(failure.headline)} ${failure.sentence}`;
+  if (failure !== undefined) {
+    const load = overloadIn(failure.finding);
+    return `${asSentence(failure.headline)} ${load === undefined ? failure.sentence : overloaded(load)}`;
+  }
   const reason = items[0]?.says ?? challenge?.reasons[0];
   return reason && statementOf(reason);
+}
+
+/** The figures of a finding that a box has too few machines for its load. A busy shard or key is another fault. */
+export function overloadIn({ rule, params }: Finding): Overload | undefined {
+  if (rule !== "box-overloaded" && !rule.startsWith("overloaded-")) return undefined;
+  const load = params as Partial<Overload> | undefined;
+  return load?.isOnOneShard === false ? (load as Overload) : undefined;
 }
