@@ -29,3 +29,15 @@ test("a test that has not run on the first design does not read as passed", () =
     expect.any(String),
   ]);
 });
+
+test("a job that only got a name has one row", () => {
+  const withJob = (heading: string): string =>
+    shortenerSheet().replace(
+      /## Background jobs[^]*?sequenceDiagram\n/,
+      `## Background jobs\n\n${heading}\`\`\`mermaid\nsequenceDiagram\nloop every 1d\nCounter->>MySQL: delete links\nend\n`,
+    );
+  const lines = compared(withJob(""), withJob("### Clean up\n\n"));
+  expect(lines.filter(([name]) => name?.startsWith("Background job"))).toEqual([
+    ["Background job (Clean up)", expect.stringContaining("delete links"), "the same"],
+  ]);
+});

@@ -38,15 +38,13 @@ export function compareDesigns(score: RoundScore): ReportPart[] {
           },
         ];
   };
+  const pathsIn = (sheet: string): Side =>
+    requestsOf(score.system, sheet, score.isByChallenges ? (sheets.first ?? sheet) : sheet);
+  const [firstPaths, finalPaths] = [pathsIn(sheets.first ?? ""), pathsIn(sheets.final)];
   const blocks = [
     "This compares only what was drawn. The first design includes the details that you gave later for the first time.",
     ...table("box", [first, final].map(boxesOf)),
-    ...table(
-      "request's path",
-      [sheets.first ?? "", sheets.final].map((it) =>
-        requestsOf(score.system, it, score.isByChallenges ? (sheets.first ?? it) : it),
-      ),
-    ),
+    ...table("request's path", [withFinalNames(firstPaths, finalPaths), finalPaths]),
     ...untestedLines("first", score.system, sheets.first ?? "", first),
     ...untestedLines("final", score.system, sheets.final, final),
     ...table(
@@ -118,6 +116,17 @@ function requestsOf(system: System, sheet: string, first: string): Side {
     requests.set(label, [requests.get(label) ?? [], lines].flat().join("\n"));
   }
   return requests;
+}
+
+/** A job that has the same steps under a new name is the same job. */
+function withFinalNames(first: Side, final: Side): Side {
+  const renamed = new Map<string, string>();
+  for (const [name, steps] of first) {
+    const isTwin = (it: string): boolean =>
+      final.get(it) === steps && !first.has(it) && !renamed.has(it);
+    renamed.set(final.has(name) ? name : ([...final.keys()].find(isTwin) ?? name), steps);
+  }
+  return renamed;
 }
 
 function withoutAttributes(step: Step): string {
