@@ -7,6 +7,7 @@ export { assistedTime, awaitsModel } from "./design/assisted/assisted-time.ts";
 export {
   assistantOpinion,
   type AssistantOpinion,
+  awaitsOpinion,
   isRated,
 } from "./design/assisted/assistant-opinion.ts";
 export { checkOpinion } from "./design/assisted/check-opinion.ts";

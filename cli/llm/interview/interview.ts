@@ -1,6 +1,7 @@
 import { KataError } from "../../../graders/model/index.ts";
 import {
   awaitsModel,
+  awaitsOpinion,
   candidateText,
   isRated,
   latestDrawing,
@@ -101,7 +102,7 @@ export class Interview {
   /** @throws KataError of llm-errors.ts */
   async rate(options: CallOptions<ModelProgress>): Promise<void> {
     let round = await this.#read();
-    if (!round.session.isDone || isRated(round.session)) return;
+    if (!round.session.isDone || !awaitsOpinion(round.session)) return;
     const result = await this.#call(FINISH_ROUND, {});
     const chat = await this.#chatAbout(round);
     chat.tell(`The interview is over. Do as finish_round says:\n${fenced(result)}`);

@@ -94,6 +94,14 @@ describe("what the model is sent", () => {
 });
 
 describe("the report", () => {
+  test("no opinion is asked for if the candidate never spoke", async () => {
+    const { api, id, model } = await opened();
+    await api.endInterview({ id });
+    const sent = model.requests.length;
+    await api.rateInterview({ id });
+    expect(model.requests).toHaveLength(sent);
+  });
+
   test("it speaks of your model, and never of an assistant", async () => {
     const { api, id, model, file, say } = await questioned();
     await say("How many links are there?", { look_up: { questions: ["scale"] } }, "Many.");

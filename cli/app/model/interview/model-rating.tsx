@@ -1,6 +1,6 @@
 import { useQueryClient } from "@tanstack/react-query";
 import { type ReactNode, useEffect, useEffectEvent } from "react";
-import { isRated } from "../../../../graders/rounds/index.ts";
+import { awaitsOpinion } from "../../../../graders/rounds/index.ts";
 import { Banner } from "../../../ui/parts/banner.tsx";
 import { Button } from "../../../ui/parts/button.tsx";
 import type { StoredRound } from "../../../workspace/api/rounds.ts";
@@ -17,11 +17,10 @@ interface Props {
 
 /** Above the report of an interview that the model led, until the report has its opinion. */
 export function ModelRating({ round, hasJustEnded }: Props): ReactNode {
-  const { id, events, state } = round;
+  const { id, state } = round;
   const call = useModelCall();
   const queries = useQueryClient();
-  const hasSpoken = events.some((it) => it.kind === "turn" && it.speaker === "candidate");
-  const canAsk = useModel() !== null && hasSpoken && state !== "dropped" && !isRated(round);
+  const canAsk = useModel() !== null && state !== "dropped" && awaitsOpinion(round);
   const ask = (): void =>
     void call.start(async (model, options) => {
       await model.rateInterview({ id }, options);

@@ -30,3 +30,8 @@ export function isRated(log: Log): boolean {
   const { ratings = [], falseClaims } = assistantOpinion(log) ?? {};
   return ratings.length > 0 && falseClaims !== undefined;
 }
+
+/** Whether an opinion is missing, and there is something to base it on: each rating must quote the candidate. */
+export function awaitsOpinion(log: Log): boolean {
+  return !isRated(log) && log.events.some((it) => it.kind === "turn" && it.speaker === "candidate");
+}
