@@ -49,9 +49,9 @@ export function obstacleOf({ items, challenge }: AgendaEntry): string | undefine
   return reason && statementOf(reason);
 }
 
-/** The figures of a finding that a box has too few machines for its load. A busy shard or key is another fault. */
+/** The figures of a finding that a box has too few machines for its load. A busy shard, or a failure that adds load, is another fault. */
 export function overloadIn({ rule, params }: Finding): Overload | undefined {
-  if (rule !== "box-overloaded" && !rule.startsWith("overloaded-")) return undefined;
+  if (rule !== "box-overloaded" && rule !== "overloaded-by-hot-key") return undefined;
   const load = params as Partial<Overload> | undefined;
   return load?.isOnOneShard === false ? (load as Overload) : undefined;
 }
