@@ -11,18 +11,12 @@ interface Props {
 }
 
 /** What the model has drawn since the candidate's last message, as kata reads it. */
-export function DrawingCard({ drawing: { drawn, takenBack, before }, onUndo }: Props): ReactNode {
+export function DrawingCard({ drawing: { changes, before }, onUndo }: Props): ReactNode {
   const { ui } = useWhiteboard();
   const dispatch = useDispatch();
   const showBoard = useEffectEvent(() => ui.stage === "scope" && dispatch.showStage("draw"));
   useEffect(() => void showBoard(), []);
-  const lines = [
-    ...takenBack.map(({ summary }) => `Removed: ${summary}`),
-    ...drawn.flatMap(({ summary, sources = [] }) =>
-      sources.length === 0 ? summary : sources.map(({ part }) => part),
-    ),
-  ];
-  if (lines.length === 0) return null;
+  if (changes.length === 0) return null;
   return (
     <section className="drawing-card" aria-label="Just drawn">
       <header>
@@ -38,11 +32,18 @@ export function DrawingCard({ drawing: { drawn, takenBack, before }, onUndo }: P
           </>
         )}
       </header>
-      <ul tabIndex={0} aria-label="Drawn parts">
-        {[...new Set(lines)].map((line) => (
-          <li key={line}>{withCode(line)}</li>
-        ))}
-      </ul>
+      <div role="group" tabIndex={0} aria-label="Drawn parts">
+        <dl translate="no">
+          {changes.map(({ title, lines }, at) => (
+            <div key={at}>
+              <dt>{withCode(title)}</dt>
+              {lines.map((line, nth) => (
+                <dd key={nth}>{withCode(line)}</dd>
+              ))}
+            </div>
+          ))}
+        </dl>
+      </div>
     </section>
   );
 }

@@ -3,13 +3,13 @@ import { drawingStart } from "../rewind.ts";
 import type { Drawing } from "../session-event.ts";
 import type { Session } from "../session.ts";
 import { withSpokenAnswers } from "../spoken-answers.ts";
-import { reversed, undone } from "./sheet-revisions.ts";
+import { type ChangedPart, netChanges } from "./net-changes.ts";
+import { reversed, revisionOf, undone } from "./sheet-revisions.ts";
 
 /** All that the interviewer has done to the board since the candidate's last message. */
 export interface LatestDrawing {
-  readonly drawn: readonly Drawing[];
-  /** Drawings from earlier turns. */
-  readonly takenBack: readonly Drawing[];
+  /** Empty if they cancel out. */
+  readonly changes: readonly ChangedPart[];
   /** The sheet without these changes. Undefined if the candidate has since edited the same lines. */
   readonly before: string | undefined;
 }
@@ -42,13 +42,19 @@ export function latestDrawing(session: Session, sheet: string): LatestDrawing | 
       undoSteps.push((text) => withSpokenAnswers(text, [unscaled]));
     }
   }
-  let before: string | undefined = completeSheet(session, sheet);
+  const after = completeSheet(session, sheet);
+  let before: string | undefined = after;
   for (const step of undoSteps.toReversed()) before &&= step(before);
-  return {
-    drawn: standing.filter((it) => !earlier.includes(it)),
-    takenBack: earlier.filter((it) => !standing.includes(it)),
-    before,
-  };
+  if (before !== undefined) {
+    const changes = netChanges(session, before, after);
+    if (changes.length > 0 || revisionOf(before) === revisionOf(after)) return { changes, before };
+  }
+  // The log still names the parts, where the sheet cannot show what has changed in them.
+  const differing = [...earlier, ...standing].filter(
+    (it) => earlier.includes(it) !== standing.includes(it),
+  );
+  const lines = [...new Set(differing.map(({ summary }) => summary))];
+  return { changes: lines.length > 0 ? [{ title: "Changed", lines }] : [], before };
 }
 
 /** The board's own Undo may have applied the patch already. */

@@ -11,7 +11,7 @@ import { Refusal, refusal } from "../assisted/refusal.ts";
 import type { Session } from "../session.ts";
 import { type EditedLine, editListedLines, type LineEdit } from "./edit-listed-lines.ts";
 import type { Change } from "./group-edits.ts";
-import { partLines, pathLines } from "./listed-lines.ts";
+import { partLines, pathLines } from "../assisted/listed-lines.ts";
 import type { PartEdit } from "./translation.ts";
 
 export interface DrawnChanges {

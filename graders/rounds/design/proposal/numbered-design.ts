@@ -3,7 +3,7 @@ import { readBoard } from "../../../designs/sheet/edit/read-board.ts";
 import type { System } from "../../../designs/task/system.ts";
 import { DictatedPart } from "../assisted/dictation.ts";
 import { withReadableLabels } from "../assisted/readable-steps.ts";
-import { partLines, pathLines } from "./listed-lines.ts";
+import { partLines, pathLines } from "../assisted/listed-lines.ts";
 
 /** The design with the line numbers that a translation uses. Of the task, it has only the requests' titles. */
 export function numberedDesign(system: System, sheet: string): string {

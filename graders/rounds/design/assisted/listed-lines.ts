@@ -2,7 +2,7 @@ import { fenceBody } from "../../../designs/sheet/edit/edit-lines.ts";
 import { writtenPolicy } from "../../../designs/sheet/edit/edit-policy.ts";
 import type { Diagram } from "../../../designs/sheet/edit/read-board.ts";
 import { slotFence } from "../../../designs/sheet/edit/slot-fence.ts";
-import type { PartEdit } from "./translation.ts";
+import type { PART_TITLES } from "./change-words.ts";
 
 /* The lines to which a translation's numbers refer, counting from 1. */
 
@@ -15,7 +15,7 @@ export function pathLines(sheet: string, { fences: [fence] }: Diagram): string[]
 }
 
 /** The policy has a line for each setting, valid or not. */
-export function partLines(sheet: string, part: PartEdit["part"]): string[] {
+export function partLines(sheet: string, part: keyof typeof PART_TITLES | "decisions"): string[] {
   if (part === "policy") return writtenPolicy(sheet).split(", ").filter(Boolean);
   const fence = slotFence(sheet, part);
   const body = fence === undefined ? "" : fenceBody(sheet, fence);

@@ -1,0 +1,36 @@
+import { lineAt } from "../../../designs/sheet/edit/edit-lines.ts";
+import { findBox, readBoard } from "../../../designs/sheet/edit/read-board.ts";
+import type { System } from "../../../designs/task/system.ts";
+import type { DictatedBox } from "./dictation.ts";
+import { boxWords } from "./draw-box.ts";
+
+/* How a model's changes other than steps are worded, for the user to check. */
+
+export const PART_TITLES = {
+  requirements: "Requirements",
+  dataModel: "Tables",
+  api: "API",
+  policy: "Policy",
+};
+
+/** Undefined if the box's row is the same in both sheets. */
+export function boxChange(before: string, after: string, box: DictatedBox): string | undefined {
+  const [was, now] = [rowOf(before, box.name), rowOf(after, box.name)];
+  if (was?.cells === now?.cells) return undefined;
+  if (was === undefined) return `New ${now?.kind} box: ${boxWords(box)}`;
+  if (now === undefined || now.kind === was.kind) return boxWords(box);
+  return `${boxWords(box)}: ${now.kind} instead of ${was.kind}`;
+}
+
+export function lineChange(text: string, isAdded: boolean): string {
+  return `${isAdded ? "" : "no longer "}${text.replace(/^\s*(?:- )?/, "")}`;
+}
+
+export function estimateChange({ estimates }: System, id: string, figure: string): string {
+  return `${estimates[id]?.label}: ${figure}`;
+}
+
+function rowOf(sheet: string, name: string): { kind: string; cells: string } | undefined {
+  const box = findBox(readBoard(sheet), name);
+  return box && { kind: box.kind, cells: lineAt(sheet, box.line).replace(/\s+/g, "") };
+}
