@@ -31,6 +31,8 @@ export class ModelChat {
   #position = 0;
   /** The revision of the board that kata last showed it. */
   #revision = "";
+  /** Takes back the last news, unless the model has answered it. */
+  #retract = (): void => {};
   /** The errors of the current step that are for the user. */
   readonly #failures: unknown[] = [];
 
@@ -57,11 +59,20 @@ export class ModelChat {
       .every((it) => (it.kind === "turn" ? it.speaker === "candidate" : it.kind !== "handover"));
   }
 
-  /** Tells the model what has happened without it. */
+  /** Tells the model what has happened without it. After a failed request, this replaces the news that it carried. */
   catchUp(round: Round): void {
-    this.tell(this.#position === 0 ? opening(round) : this.#news(round));
+    this.#retract();
+    const { messages } = this.#conversation;
+    const [earlier, position, revision] = [[...messages], this.#position, this.#revision];
+    this.tell(position === 0 ? opening(round) : this.#news(round));
     this.#revision = revisionOf(round.sheet.text);
     this.#position = round.session.events.length;
+    const { length } = messages;
+    this.#retract = () => {
+      if (messages.length > length) return;
+      messages.splice(0, length, ...earlier);
+      [this.#position, this.#revision] = [position, revision];
+    };
   }
 
   /** Adds kata's words. Some chat templates refuse two messages of the user in a row. */
