@@ -45,7 +45,7 @@ export function AnswerTray({ question, line, ourAnswer, onNext, children }: Prop
           <textarea
             key={answer.followUp}
             ref={takeFocus}
-            rows={2}
+            rows={4}
             aria-label={answer.followUp ? undefined : "Your answer"}
             placeholder="Type your answer, or answer aloud"
             maxLength={MAX_ANSWER_LENGTH}

@@ -1,5 +1,5 @@
 // @vitest-environment happy-dom
-import { act, fireEvent, screen } from "@testing-library/react";
+import { act, cleanup, fireEvent, screen } from "@testing-library/react";
 import { createElement, type ComponentProps, type ReactElement } from "react";
 import { beforeEach, expect, test } from "vitest";
 import { withoutValues } from "../../../../graders/fixtures/answers-without-values.ts";
@@ -175,6 +175,34 @@ test("the words outlast an error, Stop, Discard, another stage and another page"
   }
   await open();
   expect([(await field()).value, sheet.text]).toEqual([WISH, RACY]);
+});
+
+test("in Defend, the field is a button while it is empty and not in use", async () => {
+  await open({ opensIn: "defend" });
+  const unfold = await screen.findByText(/^Found a gap/);
+  expect(textsOf(".say-it textarea")).toEqual([]);
+  fireEvent.click(unfold);
+  expect(document.activeElement).toBe(await field());
+  fireEvent.blur(await field());
+  expect(textsOf(".say-it textarea")).toEqual([]);
+  click(/^Found a gap/);
+  await say(GUARD);
+  fireEvent.blur(await field());
+  expect((await field()).value).toBe(GUARD);
+});
+
+test("an interview that was left during the wait says on return that it is paused", async () => {
+  const live = newRound();
+  await open({ live, roundViews: ROUND_VIEWS });
+  await advance(live, () => live.posedEntry !== undefined);
+  await say(GUARD);
+  await expect.poll(() => live.session.isPaused).toBe(true);
+  cleanup();
+  const returned = new LiveRound(PAGE.system, live.session.events, () => {});
+  await open({ live: returned, roundViews: ROUND_VIEWS });
+  expect(textOf(".interviewer [role=status]")).toContain("Paused.");
+  click("Resume");
+  await expect.poll(() => returned.posedEntry).toBeDefined();
 });
 
 test("without a model, there is only a link, and only in Draw", async () => {

@@ -80,6 +80,7 @@ function FieldOrPreview({ address }: { readonly address: string }): ReactElement
         onWords={setWords}
         call={{ ...call, stop }}
         onAsk={ask}
+        canFold={ui.stage === "defend"}
       />
       <Suspense>
         {translated && ui.view === "board" && (

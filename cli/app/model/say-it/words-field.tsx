@@ -1,24 +1,28 @@
-import { type KeyboardEvent, type ReactElement, type Ref, useState } from "react";
+import { type KeyboardEvent, type ReactElement, type RefObject, useState } from "react";
+import { flushSync } from "react-dom";
 import { Button } from "../../../ui/parts/button.tsx";
 import { ModelNotice } from "../model-notice.tsx";
 import { ModelWait } from "../model-wait.tsx";
 import type { ModelCall } from "../use-model-call.ts";
 
 interface Props {
-  readonly ref: Ref<HTMLTextAreaElement>;
+  readonly ref: RefObject<HTMLTextAreaElement | null>;
   readonly words: string;
   readonly onWords: (words: string) => void;
   readonly call: ModelCall;
   readonly onAsk: () => Promise<void>;
+  /** Whether the stage has a field of its own. Then this one is a button until it is used. */
+  readonly canFold: boolean;
 }
 
 /** One line below the board, which grows while the user types in it. */
-export function WordsField({ ref, words, onWords, call, onAsk }: Props): ReactElement {
+export function WordsField({ ref, words, onWords, call, onAsk, canFold }: Props): ReactElement {
   const isWaiting = call.progress !== undefined;
   const isBlank = words.trim() === "";
   // An error covers part of the board, so it goes once the user leaves the field for the board.
   const [seenError, setSeenError] = useState<Error | null>(null);
   const error = call.error === seenError ? null : call.error;
+  const [isInUse, setInUse] = useState(false);
   const ask = (): void => {
     if (!isBlank && !isWaiting) void onAsk();
   };
@@ -30,8 +34,23 @@ export function WordsField({ ref, words, onWords, call, onAsk }: Props): ReactEl
     event.preventDefault();
     ask();
   };
+  const unfold = (): void => {
+    flushSync(() => setInUse(true));
+    ref.current?.focus();
+  };
+  if (canFold && isBlank && !isInUse)
+    return (
+      <Button className="say-it-folded" variant="link" onClick={unfold}>
+        Found a gap? Say how to change the design
+      </Button>
+    );
   return (
-    <section className="say-it-field floats" aria-label="Say it">
+    <section
+      className="say-it-field floats"
+      aria-label="Say it"
+      onFocus={() => setInUse(true)}
+      onBlur={({ currentTarget, relatedTarget }) => setInUse(currentTarget.contains(relatedTarget))}
+    >
       {/* Safari gives a clicked link no focus, so the notice would fold away before the click. */}
       <div className="say-it-notice" onMouseDown={(event) => event.preventDefault()}>
         <ModelNotice sends="Your words and design" />
