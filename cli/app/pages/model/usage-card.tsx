@@ -62,7 +62,7 @@ function LimitForm({ limit }: { readonly limit: number | undefined }): ReactElem
       >
         <Button type="submit">{save.isSuccess && typed === undefined ? "Saved" : "Save"}</Button>
       </VerbatimField>
-      <p className="soft">An interview sends about a million, mostly cached.</p>
+      <p className="soft">An interview can use several hundred thousand.</p>
       <ErrorNotice error={save.error} />
     </form>
   );
