@@ -3,6 +3,7 @@ import { IN_BROWSER, test } from "./chromium.ts";
 import { connectedTo, startMockModel } from "./mock-model.ts";
 import { openApp } from "./opened-app.ts";
 import { awkwardFolder } from "./run-cli.ts";
+import { screenWords } from "./screen-words.ts";
 import { seriousFaults } from "./serious-faults.ts";
 
 const MESSAGE = "A web server stores each link, and it never fails.";
@@ -26,6 +27,10 @@ test("the model interviews, draws, is stopped, and rates", IN_BROWSER, async ({ 
 
   mock.will("Design a <b>URL</b> shortener.");
   await app.visit(page, "/designs/url-shortener/round");
+  for (const name of [/^kata/, /^A friend/, /^Your AI assistant/, /^Your model/]) {
+    await page.getByRole("radio", { name }).check();
+    expect((await screenWords(page)).length).toBeLessThanOrEqual(100);
+  }
   await click("Start the interview");
   await page.getByText("Design a <b>URL</b> shortener.").waitFor();
 
@@ -38,6 +43,7 @@ test("the model interviews, draws, is stopped, and rates", IN_BROWSER, async ({ 
   await isWaiting;
   await marked.getByText("Web").waitFor();
   await page.locator(".canvas .arrow.new").waitFor({ state: "attached" });
+  await page.getByLabel("Drawn parts").getByText("New service box: Web").waitFor();
   expect(await field.inputValue()).toBe("");
   expect(await seriousFaults(page)).toEqual([]);
 

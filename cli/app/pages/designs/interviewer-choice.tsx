@@ -16,9 +16,9 @@ import {
 
 const INTERVIEWERS = [
   { value: "model", label: "Your model", hint: "Chat here, and it draws." },
-  { value: "kata", label: "kata", hint: "Start now. It tests your design as you draw." },
-  { value: "friend", label: "A friend", hint: "Closest to the real thing. They need no setup." },
-  { value: "assistant", label: "Your AI assistant", hint: "You talk, and it draws for you." },
+  { value: "kata", label: "kata", hint: "It tests your design." },
+  { value: "friend", label: "A friend", hint: "Closest to the real thing." },
+  { value: "assistant", label: "Your AI assistant", hint: "You talk, it draws." },
 ] as const;
 
 interface Props {

@@ -22,7 +22,7 @@ export function NewRoundPage({ slug, interviewer }: Props): ReactElement {
   return (
     <div className="page narrow designs-page">
       <title>{`Mock interview: ${title} · kata`}</title>
-      <PageHeader title={`Mock interview: ${title}`} lead={prompt} />
+      <PageHeader title={`Mock interview: ${title}`} />
       {open === undefined ? (
         <InterviewerChoice
           slug={slug}
@@ -33,14 +33,17 @@ export function NewRoundPage({ slug, interviewer }: Props): ReactElement {
       ) : (
         <OpenRoundNotice open={open} />
       )}
-
-      <p>
-        An interview has its own board, so{" "}
-        <Link href={ADDRESS.design(slug)}>your untimed design</Link> stays as it is.
-      </p>
+      <details>
+        <summary>The problem</summary>
+        <p>{prompt}</p>
+        <p>
+          An interview has its own board, so{" "}
+          <Link href={ADDRESS.design(slug)}>your untimed design</Link> stays as it is.
+        </p>
+      </details>
       {earlier.length > 0 && (
-        <>
-          <h2>Your earlier interviews</h2>
+        <details>
+          <summary>Earlier interviews</summary>
           <ul>
             {earlier.map(({ id, at, points }) => (
               <li key={id}>
@@ -49,7 +52,7 @@ export function NewRoundPage({ slug, interviewer }: Props): ReactElement {
               </li>
             ))}
           </ul>
-        </>
+        </details>
       )}
     </div>
   );

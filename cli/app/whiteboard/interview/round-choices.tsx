@@ -67,8 +67,8 @@ export function KataRound(): ReactElement {
         estimates and a first design, and then looks for its weakest point.
       </p>
       <p>
-        You start from a blank board. As in a real interview, you get a number only if you ask for
-        it, and Review opens at the end.
+        You start from a blank board. You get a number only if you ask for it, and Review opens at
+        the end.
       </p>
     </>
   );
