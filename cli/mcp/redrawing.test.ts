@@ -190,3 +190,17 @@ test("after compute has shown a fault, another box's first size counts, until it
   await assistant.draw({ undo: true });
   expect(first()).toMatch(/\| Counter \| worker \| +\|/);
 });
+
+test("the correction of a job that came after the first design stays out of that design", async () => {
+  const { assistant, sheet, session, criticize } = await presented();
+  await criticize();
+  const said = "A sweeper deletes old links every day";
+  const job = (...steps: string[]) => ({ paths: [{ request: "Sweep", steps, quote: said }] });
+  const step = "Sweeper->>MySQL: delete links";
+  await assistant.hear(said);
+  await assistant.draw({ boxes: [{ name: "Sweeper", kind: "worker", quote: said }], ...job(step) });
+  const result = await assistant.draw({ ...job("loop every 1d", step, "end"), correction: true });
+  expect(sheet()).toContain("loop every 1d");
+  expect(session().snapshots.get("own")).not.toContain("Sweeper");
+  expect(result).not.toContain("first design");
+});

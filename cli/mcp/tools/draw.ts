@@ -143,7 +143,7 @@ async function save(round: Round, drawn: DrawnDictation, isCorrection: boolean):
   await round.log([...(isChange ? [event] : []), ...corrections]);
   return [
     isChange ? `Drawn: ${drawing.summary}.` : unchanged,
-    isCorrection && correctionText(corrections),
+    corrections.length > 0 && correctionText(corrections),
     isChange &&
       !isCorrection &&
       lateCorrection(round, {}).length > 0 &&

@@ -1,3 +1,4 @@
+import { readBoard } from "../../../designs/sheet/edit/read-board.ts";
 import { withPassage } from "../changed-passage.ts";
 import { carryEdit } from "../first-design/carry-edit.ts";
 import { settle } from "../interviewer/follow-probe.ts";
@@ -19,7 +20,8 @@ export function correctFirstDesign(
 ): UntimedEvent[] {
   // An answer may be to a question that the first design did not raise. If nothing fits, only this
   // edit is carried over, without the repairs before it.
-  const corrected = copiesOf(session).map(({ of, text }): UntimedEvent => ({
+  const copies = copiesOf(session).filter(({ text }) => !isAboutLaterBox(session, text, dictation));
+  const corrected = copies.map(({ of, text }): UntimedEvent => ({
     kind: "snapshot",
     of,
     text:
@@ -90,6 +92,14 @@ function copiesOf({
     const takenAt = events.findIndex((it) => it.kind === "snapshot" && it.of === of);
     return text === undefined ? [] : { of, text, takenAt };
   });
+}
+
+/** Whether the correction's steps use a box that the candidate added after this copy, and so correct that later change. */
+function isAboutLaterBox(session: Session, copy: string, dictation: Dictation): boolean {
+  const known = [...readBoard(copy).boxes, ...(dictation.boxes ?? [])].map(({ name }) => name);
+  const later = readBoard(session.snapshots.get("seen") ?? copy).boxes.map(({ name }) => name);
+  const { boxes } = readBoard(drawDictation(session, copy, dictation).sheet);
+  return boxes.some(({ name }) => !known.includes(name) && later.includes(name));
 }
 
 function attempt(session: Session, first: string, dictation: Dictation): string | undefined {
