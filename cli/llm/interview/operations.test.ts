@@ -60,7 +60,7 @@ describe("what the model is sent", () => {
     expect(all).toMatch(/There is no tool read_kata[^]*the interview has ended/);
   });
 
-  test("trap 5: no path is sent, in a result, a warning or an error", async () => {
+  test("no path is sent, in a result, a warning or an error", async () => {
     const real = testWorkspace();
     const listeners: Parameters<Workspace["subscribe"]>[0][] = [];
     let failure: Error | undefined;
@@ -94,7 +94,7 @@ describe("what the model is sent", () => {
 });
 
 describe("a reply", () => {
-  test("trap 3: an invented number is never shown, and progress has none of the model's words", async () => {
+  test("an invented number is never shown, and progress has none of the model's words", async () => {
     const { api, id, tell, model, file, turns, lastMessage } = await opened();
     model.will(
       { look_up: { questions: ["scale"] } },
@@ -148,7 +148,7 @@ describe("a reply", () => {
 });
 
 describe("stopping and resuming", () => {
-  test("trap 6: a stop loses no message, drawing or question, and the model knows of them", async () => {
+  test("a stop loses no message, drawing or question, and the model knows of them", async () => {
     const { api, id, tell, model, sheet, session, turns } = await opened();
     const stop = new AbortController();
     model.will({ draw: SHORTENER_DICTATION, ...NEXT });
