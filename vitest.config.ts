@@ -17,8 +17,7 @@ const SWEEPS = [
   "cli/dev/released-grades/released-grades.test.ts",
   "cli/scrambled-messages.test.ts",
   "cli/ui/worksheet/whole-report.test.ts",
-  "graders/compat/format-2/stored-grades.test.ts",
-  "graders/designs/authoring/verify/{check-walk-through,lapsed-claims,passing-edits,planted-mistakes,surviving-mutants,verify-system}.test.ts",
+  "graders/designs/authoring/verify/{check-walk-through,passing-edits,planted-mistakes,surviving-mutants,unmet-claims,verify-system}.test.ts",
   "graders/designs/review/{advice/advice,advice/review,agenda/wrong-designs,api-credit}.test.ts",
   "graders/designs/review/{agenda/suggest/suggest-change,compare/compare-designs,points/lead-estimates}.test.ts",
   "graders/designs/review/verdict/{our-designs,phrased-steps,question-count,rule-questions}.test.ts",
@@ -31,8 +30,8 @@ const SWEEPS = [
   "graders/designs/walk-through/{level/judge-level,options/step-options}.test.ts",
   "graders/rounds/design/{challenges/challenges,interviewer/interviewer,interviewer/typed-answers}.test.ts",
   "graders/rounds/design/{defense,events-agree,search-questions,probes/why/why}.test.ts",
-  "graders/study/{debrief/debrief,debrief/edition-3-report,drills/flaws/flaws}.test.ts",
-  "graders/worksheets/fourth-edition.test.ts",
+  "graders/study/{debrief/debrief,drills/flaws/flaws}.test.ts",
+  "graders/worksheets/tricky-designs.test.ts",
 ];
 
 /** `npm run test:e2e` runs these, `SLOW_DOM` and `SLOW_ISOLATED`. `npm test` runs all other files. */

@@ -1,5 +1,7 @@
 import { CommanderError } from "commander";
 import { EXIT, type ExitCode, KataError, withoutControls } from "../graders/model/index.ts";
+import { findWorkspace } from "../graders/records/index.ts";
+import { olderDesignsCounter } from "../graders/study/index.ts";
 import { COMMANDS } from "./terminal/commands/table.ts";
 import type { CliContext } from "./context.ts";
 import { languageNotice } from "./terminal/language-notice.ts";
@@ -30,7 +32,14 @@ export async function runCommandLine(
       `Warning: Node ${version} is not supported. Install Node ${SUPPORTED_NODE}.\n`,
     );
   try {
-    return await runProgram(ctx, argv);
+    const countOlderDesigns = olderDesignsCounter(findWorkspace(ctx.cwd));
+    await countOlderDesigns();
+    try {
+      return await runProgram(ctx, argv);
+    } finally {
+      // The command may have begun a workspace.
+      await countOlderDesigns();
+    }
   } catch (thrown) {
     const isExpected =
       thrown instanceof CommanderError || (thrown instanceof KataError && thrown.exit !== EXIT.bug);

@@ -8,15 +8,15 @@ import type { System } from "../graders/designs/task/system.ts";
 import { parseWorksheet } from "../graders/designs/sheet/document/parse-worksheet.ts";
 import { CATALOG } from "../graders/designs/review/wording/catalog.ts";
 import { PACKAGE_ROOT } from "../graders/files/package-root.ts";
-import { answersAndEdits } from "../graders/fixtures/released-grades.ts";
+import { sampleOfRecords } from "../graders/fixtures/released-grades.ts";
 import { BLANK_ROUND, SHORTENER, shortenerSheet } from "../graders/fixtures/round-sheets.ts";
 import { type Line, newSession, type } from "../graders/fixtures/typed-session.ts";
 import { choiceQuestions } from "../graders/rounds/design/assisted/choice-questions.ts";
 import { weakPoints } from "../graders/rounds/design/probes/weak-points.ts";
 import { scoreRound } from "../graders/rounds/design/report/score-round.ts";
 import { runSheet } from "./app/whiteboard/state/run-sheet.ts";
-import { subjectOf } from "./app/whiteboard/state/subject-of.ts";
 import { reportSections } from "./ui/worksheet/report-sections.ts";
+import { sheetSubject } from "../graders/worksheets/index.ts";
 
 /**
  * Replaces every rule's message with the same nonsense, so that code cannot depend on searching or comparing
@@ -47,17 +47,17 @@ const UNFINISHED = {
   ),
   "no steps": SOUND.replace("Client->>Web: stats\nWeb->>MySQL: read clicks", ""),
 };
-const FAULTY = answersAndEdits("0.4.0")
-  .filter(({ passes }, at) => !passes && at % 3 === 0)
+const FAULTY = sampleOfRecords(11)
+  .filter(({ passes }) => !passes)
   .map(({ text }) => text);
 
 /** Collects every decision that the grade, the board's coach, the interviewer and the report make about a worksheet. */
 function decisionsOn(system: System, text: string) {
   const sheet = parseWorksheet(text);
   const { report, calculation, findings } = runSheet(system, text, {});
-  const subject = subjectOf(system, sheet);
+  const subject = sheetSubject(system, sheet);
   return {
-    report: gradeWorksheet(system, sheet, { hints: true, threshold: 60, isReady: () => true }),
+    report: gradeWorksheet(system, sheet, { threshold: 60, isReady: () => true }),
     findings: findings.map(({ rule, check, box, line, lacksFieldOf, lacksStep }) => [
       rule,
       check,

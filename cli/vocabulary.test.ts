@@ -43,8 +43,8 @@ const PARAPHRASE_IN_PROBLEM = anyOf(PARAPHRASES);
 const PROBLEM_TEXT = /systems[\\/][^\\/]+(?:\.json|[\\/](?:walk-through|flaws)\.md)$/;
 /** Lines that are exempt from the check: IDs are stored and steps are graded, so neither can be reworded. */
 const ID_OR_STEP = /^(?:id|at): .*|^.*(?:->>|-\)).*/gm;
-/** The keys of a definition that hold words to recognize, or an earlier version's text. */
-const NOT_PROSE = new Set(["any", "concept", "synonyms", "quotedAs", "earlier"]);
+/** The keys of a definition that hold words to recognize. */
+const NOT_PROSE = new Set(["any", "concept", "synonyms", "quotedAs"]);
 const LESSON_TEXT = /katas\/(?:technologies\/.+|[^/]+\/README\.md|(?:[^/]+\/)?cards\.yaml)$/;
 const NOT_SHIPPED = /\.test\.|[\\/]fixtures[\\/]|cli[\\/]dev[\\/]/;
 

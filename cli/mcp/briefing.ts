@@ -2,10 +2,8 @@ import {
   amountsOf,
   assumptionValues,
   coreOperations,
-  editionNumbered,
   keyEstimates,
   operationList,
-  parseWorksheet,
   providersIn,
   type System,
   withFigures,
@@ -30,7 +28,6 @@ const MANNERS: Readonly<Record<Level, string>> = {
 export function briefing(round: Round): string {
   const { session, sheet } = round;
   const { system, setup } = session;
-  const edition = editionNumbered(parseWorksheet(sheet.text).front?.edition);
   const topics = [
     ...Object.values(system.assumptions).map(({ label }) => label),
     ...system.clarifications.map(({ ask }) => ask),
@@ -49,7 +46,7 @@ export function briefing(round: Round): string {
       ...specialSteps(system),
       ...(system.design?.regions ? [REGIONS] : []),
     ]),
-    `The API must cover, in its paths or names: ${operationList(coreOperations(system, edition))}.`,
+    `The API must cover, in its paths or names: ${operationList(coreOperations(system))}.`,
     bulletList(
       "Questions that next_question will bring up. Until then, keep them to yourself. If the candidate says every part of a choice unasked, draw it under `answers`:",
       taskQuestions(session, sheet.text).map(({ id, ask, choices }) =>
@@ -62,8 +59,8 @@ export function briefing(round: Round): string {
 }
 
 /** One line per request. An optional request has only its label, since most interviews never reach it. */
-function requestLines({ session: { system, overrides }, sheet }: Round): string[] {
-  const core = scopeRequests(system, sheet.text);
+function requestLines({ session: { system, overrides } }: Round): string[] {
+  const core = scopeRequests(system);
   const amounts = amountsOf(system, assumptionValues(system, overrides));
   return Object.entries(system.design?.requests ?? {}).map(([id, { label, task }]) =>
     core.includes(id)

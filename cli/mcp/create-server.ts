@@ -1,5 +1,4 @@
 import {
-  CLIENT_INFO_META_KEY,
   McpServer,
   type ServerContext,
   type StandardSchemaWithJSON,
@@ -8,7 +7,7 @@ import { packageVersion } from "../../graders/katas/index.ts";
 import { withoutControls } from "../../graders/model/index.ts";
 import { registerPrompts } from "./prompts.ts";
 import { listedSchema } from "./protocol/read-arguments.ts";
-import { cutsLongBlocks, textBlocks } from "./protocol/text-blocks.ts";
+import { textBlocks } from "./protocol/text-blocks.ts";
 import { runTool } from "./run-tool.ts";
 import { MCP_TOOLS } from "./tool-list.ts";
 import type { Host, Tool, ToolCall } from "./tool.ts";
@@ -43,11 +42,9 @@ export function createServer(host: Host, running: Set<Promise<unknown>>): McpSer
             { ...callOf(host, context), lastBlocks },
             input,
           );
-          const whole = withoutControls(text);
-          const blocks = textBlocks(whole);
+          const blocks = textBlocks(withoutControls(text));
           if (blocks.length > 1 && tool !== READ_BLOCK) lastBlocks = blocks;
-          const sent = cutsLongBlocks(clientName(server, context)) ? blocks : [whole];
-          const content = sent.map((block) => ({ type: "text" as const, text: block }));
+          const content = blocks.map((block) => ({ type: "text" as const, text: block }));
           return { content, ...(isError && { isError }) };
         });
         running.add(result);
@@ -57,15 +54,6 @@ export function createServer(host: Host, running: Set<Promise<unknown>>): McpSer
   }
   registerPrompts(server, host.workspace);
   return server;
-}
-
-/**
- * The client's name. From protocol version 2026-07-28 it comes with each request, and in earlier versions only at
- * initialization.
- */
-function clientName({ server }: McpServer, { mcpReq }: ServerContext): string | undefined {
-  const envelope: { [CLIENT_INFO_META_KEY]?: { name: string } } = mcpReq.envelope ?? {};
-  return (envelope[CLIENT_INFO_META_KEY] ?? server.getClientVersion())?.name;
 }
 
 /** A schema that the SDK lists but does not enforce. `readArguments` validates the arguments instead. */

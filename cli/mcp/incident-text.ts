@@ -60,8 +60,6 @@ export function incidentText(
   const steps: NextSteps = {
     frontEnd: "assistant",
     seeWhatIsLeft,
-    upgrade: `Use \`whatIf\` instead. The user can adopt the newest rules with: kata worksheet grade ${system.slug} --upgrade`,
-    startOver: "Leave `incident` out. The user would have to start a new worksheet.",
     option: (name) => `\`${name}\``,
   };
   const playing = playWorksheet(system, parseWorksheet(sheet), request, set);

@@ -27,7 +27,7 @@ async function presentedAt(level: string) {
 test("a staff candidate picks the weakest step before they hear of a failure", async () => {
   const { assistant, answer, report } = await presentedAt("staff");
   const asked = await assistant.call("compute", { whatIf: { lostMachines: ["MySQL"] } });
-  expect(asked).toMatch(/Keep them to yourself[^]*Which box or step of your design is the weakest/);
+  expect(asked).toMatch(/^No figures yet[^]*Which box or step of your design is the weakest/);
   expect(await answer("The write of a new link.")).toContain("Their pick is still missing");
   await expect(assistant.call("next_question", { predictedStep: "shorten 9" })).rejects.toThrow(
     "no step",

@@ -44,18 +44,8 @@ test("a round can be held with lists as text, and names in another case", async 
   );
 });
 
-test("a script gets a long result whole in the first block, and can still ask for a part", async () => {
+test("a long result comes in short blocks, and the client can ask for each again", async () => {
   const assistant = await Assistant.inProcess();
-  await assistant.call("start_round", { system: "WhatsApp" });
-  const text = await assistant.call("look_up", { questions: ["notation", "attributes"] });
-  expect(Buffer.byteLength(text)).toBeGreaterThan(16_000);
-  expect(assistant.blocks).toEqual([text]);
-  expect(text).not.toMatch(/read_block|End of the result/);
-  expect(text).toContain(await assistant.call("read_block", { block: 2 }));
-});
-
-test("a client that cuts long blocks gets short ones, and can ask for each again", async () => {
-  const assistant = await Assistant.inProcess(() => 0, "codex-mcp-client");
   await expect(assistant.call("read_block", { block: 2 })).rejects.toThrow("Repeat the call");
   await assistant.call("start_round", { system: "WhatsApp" });
   for (const word of ["first ", "second "]) await assistant.hear(word.repeat(1400));

@@ -1,6 +1,5 @@
 import { z } from "zod";
-import { atVersion, versionOf } from "../../graders/worksheets/index.ts";
-import { parseWorksheet, type System } from "../../graders/designs/index.ts";
+import type { System } from "../../graders/designs/index.ts";
 import { refusal } from "../../graders/rounds/index.ts";
 import { findSlug } from "./find-slug.ts";
 import type { Host } from "./tool.ts";
@@ -12,8 +11,6 @@ export const WorksheetName = z
   .describe("Only for a review: the problem of the user's worksheet, such as twitter");
 
 export interface OwnWorksheet {
-  readonly definition: System;
-  /** The problem at the version that the worksheet was written for. */
   readonly system: System;
   readonly path: string;
   readonly text: string;
@@ -47,11 +44,6 @@ export async function ownWorksheet(
     );
   const path = `worksheets/${slug}.md`;
   const text = (await files.read({ path })) ?? "";
-  const { system: definition } = await designs.open({ system: slug, audience: "candidate" });
-  return {
-    definition,
-    system: atVersion(definition, versionOf(definition, parseWorksheet(text))),
-    path,
-    text,
-  };
+  const { system } = await designs.open({ system: slug, audience: "candidate" });
+  return { system, path, text };
 }

@@ -40,7 +40,7 @@ function probeText(round: Round, open: OpenProbe): string {
   if (isPredicting && probe.choices !== undefined)
     return `Ask for a prediction: ${probe.ask}\n${session.isInApp ? "Wait for" : "Record"} their answer, and call next_question with predictedBox. Draw any fix only after that.`;
   const asked = openEntry(session, sheet);
-  const isAboutSteps = !["size", "partitionKey", "write"].includes(asked?.item?.kind ?? "");
+  const isAboutSteps = !["partitionKey", "write"].includes(asked?.item?.kind ?? "");
   const diagram = asked && isAboutSteps && stepInQuestion(asked).diagram;
   const since = session.events.slice(session.events.findLastIndex(({ kind }) => kind === "probe"));
   const latest = since.findLast((event) => event.kind === "figure" || event.kind === "remark");

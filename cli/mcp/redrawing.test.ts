@@ -77,7 +77,7 @@ test("a rewritten data model or API keeps the answers about what is still there"
   expect(sheet()).toContain(`POST /t {target, ttl}\n${note}`);
 });
 
-test("an answer to a question of edition 3 becomes a note, and the rest is drawn", async () => {
+test("an answer to a follow-up question becomes a note, and the rest is drawn", async () => {
   const { assistant, sheet, session, firstFaults } = await presented();
   await assistant.hear("I redirect with a 302.");
   const answer = { choice: "c", quote: "redirect with a 302" };

@@ -2,9 +2,7 @@ import {
   type AttributeName,
   ATTRIBUTES,
   capacityTable,
-  editionNumbered,
   notationOf,
-  parseWorksheet,
 } from "../../graders/designs/index.ts";
 import { bulletList, paragraphs } from "./tool.ts";
 
@@ -42,14 +40,10 @@ const LIMIT_SECTIONS = [
 ];
 
 const TEXTS: Readonly<Record<Topic, (sheet: string) => string>> = {
-  machines: (sheet) => capacityTable(true, editionNumbered(parseWorksheet(sheet).front?.edition)),
+  machines: () => capacityTable(true),
   limits: (sheet) => paragraphs(...LIMIT_SECTIONS.map((title) => sectionOf(sheet, title))),
   notation: (sheet) =>
-    paragraphs(
-      sectionOf(sheet, "Design") ??
-        notationOf(editionNumbered(parseWorksheet(sheet).front?.edition)),
-      bulletList("Also:", MORE_NOTATION),
-    ),
+    paragraphs(sectionOf(sheet, "Design") ?? notationOf(), bulletList("Also:", MORE_NOTATION)),
   attributes: () =>
     bulletList(
       "Attributes follow their operation, as in `write notes [ttl=5m]`. Correct and wrong values are mixed:",

@@ -18,7 +18,7 @@ export function clockLine({ at, totalMs, isPaused, events: [started] }: Session)
 
 /** Lists the parts that are required to pass and are still blank. */
 export function blankLine({ session: { system }, sheet }: Round): string {
-  const coreRequests = scopeRequests(system, sheet.text);
+  const coreRequests = scopeRequests(system);
   const traced = readBoard(sheet.text).diagrams.filter(({ steps }) => steps.length > 0);
   const blanks = [
     ...keyEstimates(system)

@@ -1,12 +1,10 @@
 import { readFileSync, writeFileSync } from "node:fs";
 import { expect, test } from "vitest";
 import { SHORTENER_DICTATION } from "../../graders/fixtures/dictated-shortener.ts";
-import { loadSystem } from "../../graders/designs/authoring/open/load-system.ts";
-import { PACKAGE_ROOT } from "../../graders/files/package-root.ts";
-import { sheetWith } from "../../graders/fixtures/played-round.ts";
 import { SHORTENER } from "../../graders/fixtures/round-sheets.ts";
 import { readPositions, writePositions } from "../../graders/designs/sheet/edit/positions.ts";
 import { Assistant } from "../dev/e2e/assistant.ts";
+import { awkwardFolder, runCli } from "../dev/e2e/run-cli.ts";
 import { presented } from "../dev/e2e/presented-round.ts";
 
 const quote = "my whole design";
@@ -122,7 +120,7 @@ test("an opinion comes after the result, once, with the candidate's own words fo
   const finish = (first = {}) =>
     assistant.call("finish_round", { rubric: [{ ...rubric[0], ...first }, ...rubric.slice(1)] });
   expect(await assistant.call("finish_round")).toContain("kata will score this board");
-  await expect(finish()).rejects.toThrow("has not ended");
+  expect(await finish()).toMatch(/has not ended[^]*Your opinion is not recorded yet/);
   await assistant.finish();
   const before = assistant.files();
   for (const words of [
@@ -131,35 +129,31 @@ test("an opinion comes after the result, once, with the candidate's own words fo
     "a unique key help you",
     "Redis in front of three MySQL",
   ])
-    await expect(
-      assistant.call("finish_round", { rubric: [{ ...rubric[0], score: 4, quote: words }] }),
-    ).rejects.toThrow("exploration: quote at least");
+    expect(
+      await assistant.call("finish_round", { rubric: [{ ...rubric[0], score: 4, quote: words }] }),
+    ).toMatch(/Not recorded.*\n- exploration: quote at least/);
   await expect(assistant.hear("One more thing")).rejects.toThrow("no mock interview");
   expect(assistant.files()).toEqual(before);
   await finish({ score: 2, quote: "Redis in front of one MySQL" });
-  await expect(finish()).rejects.toThrow("exploration: its first score is final");
+  expect(await finish()).toMatch(/Not recorded.*\n- exploration: its first score is final/);
 });
 
 test("a task's question is ticked as said, and the drawing does not say whether that is right", async () => {
-  const assistant = await Assistant.inProcess();
-  await assistant.call("start_round", { system: "payments" });
-  // Uses edition 3, since only older editions have questions with checkboxes.
-  writeFileSync(
-    assistant.roundFile("worksheet.md"),
-    sheetWith(loadSystem(PACKAGE_ROOT, "payments"), "answer.md", 3).replace(
-      /^## Questions[^]*/m,
-      "## Questions\n\n### `card`\n\n- [ ] a.\n- [ ] b.\n",
-    ),
-  );
+  const cwd = awkwardFolder();
+  await runCli(cwd, ["worksheet", "new", "notes"]);
+  const assistant = await Assistant.inProcess(undefined, cwd);
+  await assistant.call("start_round", { system: "notes" });
   await assistant.call("read_design");
   await assistant.hear(quote);
   const tick = async (choice: string) =>
-    (await assistant.draw({ answers: [{ question: "card", choice, quote }] })).replace(
+    (await assistant.draw({ answers: [{ question: "lostIndex", choice, quote }] })).replace(
       /“.*”|Revision: \w+/g,
       "",
     );
   expect(await tick("a")).toBe(await tick("b"));
-  expect(await assistant.call("read_design")).toMatch(/Answers:\n- card: .* encrypted\.$/m);
+  expect(await assistant.call("read_design")).toMatch(
+    /Answers:\n- lostIndex: .* and then switch\.$/m,
+  );
   await tick("none");
   expect(await assistant.call("read_design")).not.toContain("Answers:");
 });

@@ -59,7 +59,7 @@ export function whatIfText(
   const subject = sheetSubject(system, sheet, changed);
   const blueprint = subject && blueprintFor(subject, sheet);
   const traced = blueprint?.routes.map(({ steps }) => steps.length > 0) ?? [];
-  if (subject === undefined || blueprint === undefined || !traced.includes(true))
+  if (blueprint === undefined || !traced.includes(true))
     throw refusal(
       "no request is traced, so there is no load to compute",
       "Have the candidate walk through a request first.",
@@ -94,7 +94,7 @@ export function whatIfText(
     showsFault: losses.length > 0 || (fails && mustSurvive),
     stakes() {
       const verdict = judgeDesign(subject, sheet, { skipsIncidents: true });
-      const findings = findingsOf(verdict, calculation, subject.format);
+      const findings = findingsOf(verdict, calculation);
       const ofBoxes = boxes
         .filter(({ isDown, overload }) => isDown || overload !== undefined)
         .map(

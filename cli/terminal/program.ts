@@ -196,8 +196,7 @@ function createOption({ flags, help, parse, conflicts = [], implies }: CommandOp
   return parse === undefined ? option : option.argParser(parse);
 }
 
-function helpFooter({ details, examples, replacedBy }: CommandEntry, ctx: CliContext): string {
-  if (replacedBy !== undefined) return `\nThis is an old name for: kata ${replacedBy}`;
+function helpFooter({ details, examples }: CommandEntry, ctx: CliContext): string {
   return [
     ...(details === undefined ? [] : ["", details(ctx)]),
     "",

@@ -85,7 +85,11 @@ const Rules = z.object({
   /** The time zone in which late days are counted. If unset, every day has 24 hours. */
   timeZone: z.string().refine(isZone).optional(),
   latePenalty: z.number().optional(),
-  formats: z.array(z.enum(["moodle", "canvas", "gradescope", "github-classroom"])).optional(),
+  /** A stored class may also list GitHub Classroom, which was shut down. */
+  formats: z
+    .array(z.enum(["moodle", "canvas", "gradescope", "github-classroom"]))
+    .transform((names) => names.filter((name) => name !== "github-classroom"))
+    .optional(),
 });
 export type Rules = z.infer<typeof Rules>;
 
@@ -102,8 +106,11 @@ const ClassTask = z.object({
   design: z
     .object({
       system: z.string(),
+      /** The version of kata that graded it. */
+      kataVersion: z.string().optional(),
+      /** In place of `kataVersion` up to kata 0.8.0: the edition of the rules. */
+      edition: z.int().optional(),
       version: z.int(),
-      edition: z.int(),
       set: z.record(z.string(), z.string()),
       maximum: z.number(),
       definitionHash: z.string().optional(),
@@ -117,11 +124,6 @@ export const ClassState = z.object({
   formatVersion: z.literal(1),
   freshSeed: z.int(),
   hasBudgets: z.boolean(),
-  /**
-   * The edition of the design rules that the class uses. It is kept even if a run has no design problems, or uses a
-   * pack of an earlier edition.
-   */
-  designEdition: z.int().optional(),
   /** The coding katas, and then the design problems. */
   katas: z.array(ClassTask),
   /**
@@ -139,23 +141,3 @@ export const ClassState = z.object({
   rules: Rules,
 });
 export type ClassState = z.infer<typeof ClassState>;
-
-/** The latest rules edition that any of these tasks is graded with. Undefined if none is a design problem. */
-export function latestEditionOf(katas: ClassState["katas"]): number | undefined {
-  const editions = katas.flatMap(({ design }) => design?.edition ?? []);
-  return editions.length === 0 ? undefined : Math.max(...editions);
-}
-
-/**
- * The edition to store for later runs. Undefined until a worksheet is submitted, because the default edition is
- * taken from the worksheets.
- */
-export function settledEdition({
-  katas,
-  students,
-}: Pick<ClassState, "katas" | "students">): number | undefined {
-  const handedIn = katas.filter(({ slug }) =>
-    students.some(({ attempts }) => "key" in (attempts[slug] ?? {})),
-  );
-  return latestEditionOf(handedIn) === undefined ? undefined : latestEditionOf(katas);
-}

@@ -1,17 +1,9 @@
 /* A teacher's submissions: intake, roster, similarity and the gradebook. */
 
 export { abbreviateList } from "./abbreviate-list.ts";
-export {
-  type ClassState,
-  type Identity,
-  latestEditionOf,
-  settledEdition,
-  type Rules,
-  type SimilarPair,
-} from "./class-state.ts";
-export { isEncoding } from "./decode-text.ts";
-export { editionOfClass, editionOfStudent } from "./edition-of-class.ts";
+export { type ClassState, type Identity, type Rules, type SimilarPair } from "./class-state.ts";
 export { gradeTasks } from "./grade-tasks.ts";
+export { markedText } from "./sheets/marked-text.ts";
 export { commonState, mergeShards, shardsIn } from "./merge-shards.ts";
 export {
   planClass,
@@ -41,7 +33,7 @@ export { hasZone, readTime, toIso } from "./roster/read-time.ts";
 export { isWrittenIn, localZone } from "./roster/time-zone.ts";
 
 export { type ClassDesign, classDesign } from "./sheets/class-design.ts";
-export { earlierTasksAfter } from "./sheets/earlier-grades.ts";
+export { earlierRuns, earlierTasksAfter } from "./sheets/earlier-grades.ts";
 export { gradeSheets } from "./sheets/grade-sheets.ts";
 export { SHEET_PARTS, type SheetFeedback, type SheetGrade } from "./sheets/sheet-grade.ts";
 

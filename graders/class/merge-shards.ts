@@ -9,7 +9,7 @@ import type { SheetGrade } from "./sheets/sheet-grade.ts";
 
 /** The fields that shards must agree on, and how an error describes each. */
 const SHARED = [
-  ["katas", "katas or specs, or design problems, editions, assumptions or overrides"],
+  ["katas", "katas or specs, or design problems, assumptions or overrides"],
   ["hasBudgets", "--no-budget options"],
   ["freshSeed", "submissions or seeds"],
   ["students", "submissions or reference solutions"],

@@ -1,10 +1,12 @@
 import { createHash } from "node:crypto";
 import { referenceHash, specHash } from "../katas/catalog/hash/spec-hash.ts";
+import { packageVersion } from "../katas/catalog/paths.ts";
 import { offersPython, pythonSpecVersion } from "../katas/catalog/python-paths.ts";
 import type { Kata } from "../model/kata.ts";
 import { languageOf, LANGUAGES } from "../model/language.ts";
 import { oneLine } from "../model/one-line.ts";
 import type { Sources } from "../katas/grading/batch/grading-worker.ts";
+import { decodeLossy } from "../model/decode-text.ts";
 import type { ClassState, ClassTask } from "./class-state.ts";
 import { distinctNames } from "./distinct-names.ts";
 import type { Submission } from "./intake/read-submissions.ts";
@@ -67,7 +69,7 @@ export function planClass(
         key,
         files: snapshot.files,
         student: members.map(({ student }) => student).join(" and "),
-        source: snapshot.files.map(([, content]) => content.toString()).join("\n"),
+        source: snapshot.files.map(([, content]) => decodeLossy(content)).join("\n"),
       };
     });
   const tasks = new Map<string, Task>();
@@ -116,15 +118,14 @@ function describeDesign({
   slug,
   hash,
   system,
-  edition,
   set,
   maximum,
   definitionHash,
 }: ClassDesign): ClassTask {
   const design = {
     system: system.slug,
+    kataVersion: packageVersion(),
     version: system.version,
-    edition,
     set,
     maximum,
     definitionHash,

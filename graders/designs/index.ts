@@ -29,12 +29,6 @@ export { attributeOf, SOMETHING_ELSE } from "./task/further-attributes.ts";
 export { BOX_KINDS, type BoxKind, CAPACITIES, INTERNET_MS, PRICES } from "./task/capacities.ts";
 export type { DesignTask } from "./task/design-parts.ts";
 export {
-  editionNumbered,
-  isOutdated,
-  NEWEST_EDITION,
-  storedEdition,
-} from "./task/editions/editions.ts";
-export {
   findSystems,
   packSystems,
   sharedSources,
@@ -51,8 +45,6 @@ export { type Policy, POLICY_ATTRIBUTES, printPolicy } from "./task/policy-attri
 export { hasWalkThrough, readWalkThroughFile } from "./task/read-definition-file.ts";
 export { plausibilityWarnings, readOverrides } from "./task/read-overrides.ts";
 export type { System } from "./task/system.ts";
-export type { PackedSystem } from "./task/shared-parts.ts";
-export { packSystem, restoreParts, shareParts, unpackSystem } from "./task/shared-parts.ts";
 export { findTechnology, technologiesOfBox } from "./task/technologies.ts";
 export { createVariant } from "./task/variant.ts";
 
@@ -63,17 +55,12 @@ export { hasChoices, type OpenQuestion, withEdits } from "./design/open-question
 export { coreOperations, operationList } from "./sheet/api/asked-operations.ts";
 export { operationText, withOperationText } from "./sheet/edit/edit-operation.ts";
 export { readSignatures } from "./sheet/api/read-signatures.ts";
+export { listRequests } from "./sheet/edit/list-requests.ts";
 export { decodeWorksheet } from "./sheet/document/decode-worksheet.ts";
+export { hasEarlierFormat } from "./sheet/document/has-earlier-format.ts";
 export { PAGE_MARK } from "./sheet/document/page-mark.ts";
 export { parseWorksheet, type Worksheet } from "./sheet/document/parse-worksheet.ts";
-export {
-  COLUMNS,
-  ENGLISH_FORMAT,
-  MAX_WORKSHEET_BYTES,
-  SLOT_MARKER,
-  splitRow,
-  TYPED_FORMAT,
-} from "./sheet/document/slots.ts";
+export { COLUMNS, MAX_WORKSHEET_BYTES, SLOT_MARKER, splitRow } from "./sheet/document/slots.ts";
 export { tidyLines } from "./sheet/document/split-blocks.ts";
 export { guessKind, kindToOffer } from "./sheet/drawing/guess-kind.ts";
 export { type BoxColumn, headingOf } from "./sheet/drawing/read-boxes.ts";
@@ -88,7 +75,8 @@ export type { ParsedMessage } from "./sheet/drawing/step-label.ts";
 export { type TypedStep, typedSteps } from "./sheet/drawing/typed-steps.ts";
 export { addTypedData } from "./sheet/edit/add-typed-data.ts";
 export { plainArrowsOf, rowsIn } from "./sheet/edit/board-contents.ts";
-export { type Dialect, TYPED } from "./sheet/edit/dialect.ts";
+export { stepMessage } from "./sheet/edit/step-message.ts";
+export { isMissBlock } from "./sheet/drawing/block-labels.ts";
 export {
   addBox,
   freeName,
@@ -176,7 +164,6 @@ export { storedIn } from "./rules/tables/stored-tables.ts";
 export { type ReportedFinding, findingsOf } from "./review/advice/findings.ts";
 export { basicsOf } from "./review/advice/basics.ts";
 export * from "./review/challenges/challenge-verdict.ts";
-export { editionWithTicks, hasTicks } from "./task/editions/task-in-edition.ts";
 export { amountText, loadSources } from "./calculate/load-sources.ts";
 export { type Loss, lossesOf } from "./review/advice/losses.ts";
 export { holdingsOf, remedyFor } from "./review/advice/remedies.ts";
@@ -210,22 +197,15 @@ export { harderEvents } from "./review/compare/harder-events.ts";
 export { CLEARLY_DEARER, mapPair } from "./review/compare/pair.ts";
 export { playSheet } from "./review/incidents/play-sheet.ts";
 export type { Obstacle, PlayedIncident } from "./review/incidents/played-incident.ts";
-export type { EditionAdvice } from "./review/points/edition-advice.ts";
 export type { EstimateGrade } from "./review/points/estimates/grade-estimates.ts";
 export { readAssumptions } from "./review/points/estimates/own-assumptions.ts";
 export { claimedPoints } from "./review/points/expectations.ts";
-export type { GradeOptions } from "./review/points/grade-sheet.ts";
-export type { DiagramVerdict, FlowVerdict } from "./review/points/keyword-verdict.ts";
+export type { GradeOptions } from "./review/points/grade-options.ts";
 export { type Part, pointsNeeded, toTenth } from "./review/points/mark.ts";
 export { PASS_MARK_PERCENT } from "./review/points/pass-mark.ts";
 export { addRulings, readRulings, rulingsFile } from "./review/points/rulings-file.ts";
 export { findRuling, linesFor, type Ruling } from "./review/points/rulings.ts";
-export type { RuledHit, Score, WorksheetReport } from "./review/points/worksheet-report.ts";
-export {
-  type NamedWorksheet,
-  readWorksheetFile,
-  readWorksheetText,
-} from "./review/read-worksheet-file.ts";
+export type { Score, WorksheetReport } from "./review/points/worksheet-report.ts";
 export { isPartial, optionalRequests, blueprintFor } from "./review/verdict/blueprint-for.ts";
 export { calculateInBudget } from "./review/verdict/assume-reading.ts";
 export { calculateSheet } from "./review/verdict/calculate-sheet.ts";
@@ -245,7 +225,6 @@ export { inOwnWords, ownNameOf } from "./review/verdict/in-own-words.ts";
 export { withTexts } from "./review/wording/with-texts.ts";
 export { adviceOf, messageOf, statementOf, textOf } from "./review/wording/word.ts";
 
-export { adoptEdition, renewInstructions } from "./render/adopt-edition.ts";
 export { capacityCells } from "./render/capacity-table.ts";
 export { fillTemplate } from "./render/fill-template.ts";
 export { isPristine, isReplaceablePage } from "./render/is-pristine.ts";
@@ -294,3 +273,4 @@ export { countWrongFiles } from "./authoring/verify/authors-files.ts";
 export type { SystemVerification } from "./authoring/verify/verify-system.ts";
 export { capacityTable } from "./render/capacity-table.ts";
 export { providersIn } from "./task/providers.ts";
+export { allQuestions } from "./task/all-questions.ts";

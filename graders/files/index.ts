@@ -11,6 +11,7 @@ export { isFile, namesIn, statsOf } from "./look-up.ts";
 export { PACKAGE_ROOT } from "./package-root.ts";
 export { pathFrom } from "./path-from.ts";
 export { readInput } from "./read-input.ts";
+export { badEncoding, decodeFile, readTextFile } from "./read-text-file.ts";
 export { render } from "./render-template.ts";
 export { createFile, isMissingOrEmpty, replaceChosenFile, replaceFile } from "./replace-file.ts";
 export { requireFile } from "./require-file.ts";

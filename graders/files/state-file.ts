@@ -1,5 +1,6 @@
 import { rmSync, statSync } from "node:fs";
 import type { Context } from "../model/context.ts";
+import { decodeText } from "../model/decode-text.ts";
 import { MAX_BYTES } from "../model/input-limits.ts";
 import { KataError } from "../model/kata-error.ts";
 import { cannotWrite, describeFileError } from "./describe-file-error.ts";
@@ -74,10 +75,7 @@ function tryToRead<State>(file: string, schema: Schema<State>): { state?: State 
   let text: string;
   try {
     if (!statSync(file).isFile()) return "it is not a file";
-    // Editors on Windows may add a byte order mark.
-    text = readInput(file, MAX_BYTES.state)
-      .toString()
-      .replace(/^\uFEFF/, "");
+    text = decodeText(readInput(file, MAX_BYTES.state));
   } catch (error) {
     const { code } = error as NodeJS.ErrnoException;
     return code === "ENOENT" || code === "ENOTDIR" ? {} : describeFileError(error);

@@ -19,7 +19,7 @@ export {
   fail,
   holds,
   stringify,
-  /** An alias of `stringify`, kept because it was released under this name. */
+  /** @internal An alias of `stringify`, which specs in stored packs may use. */
   stringify as literal,
   throws,
   verbatim,

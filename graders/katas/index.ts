@@ -79,7 +79,6 @@ export { generatedPythonFiles } from "./python-port/generate-port.ts";
 
 export { addMistake } from "./verify/authoring/add-mistake.ts";
 export { rebaseMistakes } from "./verify/authoring/rebase-mistakes.ts";
-export { releasedCheckId } from "./verify/check-ids.ts";
 export { contentHash, isProven, recordProof } from "./verify/content-hash.ts";
 export { hurtsStudents } from "./verify/harm.ts";
 export { type HuntableWrong, huntableWrongs } from "./verify/hunt/huntable-wrongs.ts";

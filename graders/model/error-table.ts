@@ -182,6 +182,11 @@ export const ERRORS = {
     title: "There is no worksheet to grade: {file} does not exist.",
     hint: "Write one and fill it in: kata worksheet {slug}",
   },
+  "bad-encoding": {
+    exit: EXIT.ungradable,
+    title: "{file} cannot be read: line {line} {why}.",
+    hint: "Open it in your editor, check the characters in that line, and save it as UTF-8.",
+  },
   "worksheet-unreadable": {
     exit: EXIT.ungradable,
     title: "The worksheet {file} cannot be graded: {why}.",
@@ -205,7 +210,12 @@ export const ERRORS = {
   "session-exists": {
     exit: EXIT.usage,
     title: "There is already a session in {dir}; it was not changed.",
-    hint: "Resume it: kata mock --resume {quoted}. Or name another folder: --out <folder>",
+    hint: "Resume it: kata mock --resume {quoted}",
+  },
+  "problem-without-design": {
+    exit: EXIT.brokenContent,
+    title: 'A worksheet of {slug} cannot be graded, because {file} has no "design".',
+    hint: 'The worksheet is Markdown, which any editor opens. To grade it, add a "design" like the one that this writes: kata worksheet new example',
   },
   "definition-invalid": {
     exit: EXIT.brokenContent,

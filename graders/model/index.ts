@@ -12,6 +12,13 @@ export { attemptName, levelFileNames } from "./attempt-names.ts";
 export type { BenchRecord, DeclaredBudget } from "./bench.ts";
 export type { ReferenceCosts } from "./coach-proof.ts";
 export type { Context, Output } from "./context.ts";
+export {
+  decodeLossy,
+  decodeText,
+  EncodingError,
+  encodingErrorOf,
+  hasByteOrderMark,
+} from "./decode-text.ts";
 export { ERRORS } from "./error-table.ts";
 export { decimals } from "./decimals.ts";
 export { EXIT, type ExitCode } from "./exit-code.ts";

@@ -1,4 +1,5 @@
 import { z } from "zod";
+import { currentCheckId } from "./check-ids.ts";
 import { Fleet, FullLoad, ScaleDeclaration } from "./scale.ts";
 import { MAX_SLUG_LENGTH, SLUG_PATTERN } from "./slug.ts";
 
@@ -116,7 +117,7 @@ export const KataManifest = z.strictObject({
   waivers: z
     .array(
       z.strictObject({
-        check: z.string(),
+        check: z.string().overwrite(currentCheckId),
         /** The property, budget or subject to waive; all of them if omitted. */
         about: z.string().optional(),
         reason: z.string().min(20, "say why, in a sentence"),

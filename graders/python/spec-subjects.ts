@@ -60,9 +60,7 @@ export async function runExampleTests(
   const bridge = await startBridge(job, { maxBytes: MAX_BYTES, print });
   const { py } = bridge;
   bridge.callKataGuest("watch_lost_work");
-  const origin = [job.examples?.replace(/^\uFEFF/, "") ?? "", `test_${job.moduleName}.py`].map(
-    (it) => py.text(it),
-  );
+  const origin = [job.examples ?? "", `test_${job.moduleName}.py`].map((it) => py.text(it));
   const tests: TestResult[] = [];
   try {
     for (const { name: suite, file } of subjects) {

@@ -75,9 +75,9 @@ export {
   interviewFolder,
   type InterviewFolder,
   isSavedRound,
-  readSheetFile,
   resumedFolder,
 } from "./design/interview-folder.ts";
+export { readSheetFile } from "./design/read-sheet-file.ts";
 export { currentSearch } from "./design/interviewer/ask-question.ts";
 export {
   type Field,
@@ -159,7 +159,6 @@ export { changeText, clockText, timeText, titleOf } from "./design/speech.ts";
 export { writtenAnswer } from "./design/spoken-answers.ts";
 export { startSession } from "./design/start-session.ts";
 export { toldAssumptions, withoutFigures } from "./design/withheld-figures.ts";
-export { neverAsked } from "./design/report/never-asked.ts";
 export { disclosedSheet, isWithheld, withheldSheet } from "./design/withheld-sheet.ts";
 
 export {

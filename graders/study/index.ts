@@ -35,8 +35,11 @@ export { appendUndo, type CardReview, readReviews } from "./cards/review-log.ts"
 
 export type { Place, Way } from "./debrief/choose-practice.ts";
 export { type Debrief, debriefOf } from "./debrief/debrief.ts";
+export { gradeInterview } from "./debrief/interview-grade.ts";
+export { recordedGrade, type RoundReport, type WrittenReport } from "./debrief/recorded-grade.ts";
+export { readStoredGrade, type StoredGrade, storeGrade } from "./debrief/stored-grade.ts";
 export { withRating } from "./debrief/rating/with-rating.ts";
-export { readResources, type Resources } from "./debrief/read-resources.ts";
+export { readResources } from "./debrief/read-resources.ts";
 export type { Summary } from "./debrief/summaries.ts";
 
 export { chooseDrills, type DrillChoice } from "./drills/choose-drills.ts";
@@ -92,13 +95,12 @@ export { scheduleDrills, type ScheduledDrill } from "./drills/schedule-drills.ts
 export { splitSets } from "./drills/split-sets.ts";
 
 export { isMainFile } from "./group/files/file-names.ts";
-export { EDITION_FILE, readGroupEdition, writeGroupEdition } from "./group/files/group-edition.ts";
 export { findMemberFiles, type MemberFile } from "./group/files/find-member-files.ts";
 export type { LeftOut } from "./group/files/read-member-file.ts";
 export { type Gathered, readShare } from "./group/files/read-share.ts";
 export { contentOf, type Share } from "./group/files/share.ts";
 export { shareFilesOf } from "./group/files/share-files-of.ts";
-export { removeMemberFile, writeFilePair } from "./group/files/write-member-file.ts";
+export { removeMemberFile, writeMemberFile } from "./group/files/write-member-file.ts";
 export { type Collected, collectShare, isEmptyWork } from "./group/own/collect-share.ts";
 export {
   changeGroupSettings,
@@ -217,6 +219,8 @@ export type { Progress } from "./status/read-progress.ts";
 export type { OfferedSystem } from "./status/read-offer.ts";
 export { readStatus, type Status } from "./status/read-status.ts";
 export { cachedSheet } from "./worksheets/cached-sheet.ts";
+export { ownSheets } from "./worksheets/own-sheets.ts";
+export { olderDesignsCounter } from "./worksheets/count-older-designs.ts";
 export { suggestTask } from "./status/suggest-task.ts";
 
 export { topicOf } from "./syllabus/card-topic.ts";

@@ -4,7 +4,6 @@ import { expect, test } from "vitest";
 
 import { openSystem } from "../designs/authoring/open/open-system.ts";
 import { parseWorksheet } from "../designs/sheet/document/parse-worksheet.ts";
-import { NEWEST_EDITION } from "../designs/task/editions/editions.ts";
 import { PACKAGE_ROOT } from "../files/package-root.ts";
 import { answerSheet } from "../fixtures/answer-sheet.ts";
 import { gradeOnEqualTerms } from "./equal-terms.ts";
@@ -12,8 +11,7 @@ import { gradeWorksheet } from "./grade-worksheet.ts";
 
 const system = await openSystem(PACKAGE_ROOT, "url-shortener");
 
-const ownGrade = (text: string) =>
-  gradeWorksheet(system, parseWorksheet(text), { hints: false, threshold: 60 });
+const ownGrade = (text: string) => gradeWorksheet(system, parseWorksheet(text), { threshold: 60 });
 
 /** The worksheet with these rows in a table of assumptions that has a column for the candidate's values. */
 function withOwnRows(text: string, rows: string) {
@@ -62,27 +60,11 @@ test("a row that is repeated to keep its value makes the sheet incomparable", ()
   expect(gradeOnEqualTerms(system, text).isComparable).toBe(false);
 });
 
-test("an earlier edition and version are graded as today's, at the same lines", () => {
-  const old = OURS.replace(/^edition: .*\n/m, "").replace(/^version: .*/m, "version: 3");
-  const { sheet, report, notes } = gradeOnEqualTerms(system, old);
-  expect(report).toMatchObject({
-    edition: NEWEST_EDITION.number,
-    definitionVersion: system.version,
-  });
-  expect(notes).toHaveLength(2);
+test("a stored version changes nothing, and lines keep their numbers", () => {
+  const old = OURS.replace(/^system: .*/m, "$&\nversion: 99");
+  const { sheet, report, notes, isComparable } = gradeOnEqualTerms(system, old);
+  expect([report.reached, notes, isComparable]).toEqual([true, [], true]);
   expect(sheet.split("\n")).toHaveLength(old.split("\n").length);
-});
-
-test("a sheet is graded by the edition of its class or group, and a note says so", () => {
-  const coreOnly = OURS.replace(/(?<=### `stats`[^]*?sequenceDiagram\n)[^`]*/, "");
-  expect(gradeOnEqualTerms(system, coreOnly)).toMatchObject({
-    report: { reached: true },
-    notes: [],
-  });
-  expect(gradeOnEqualTerms(system, coreOnly, { lastEdition: 2 })).toMatchObject({
-    report: { edition: 2 },
-    notes: [expect.stringContaining("graded by edition 2"), expect.stringContaining("--edition 2")],
-  });
 });
 
 test("a round's sheet is graded as the whole task, or else it is not comparable", () => {
@@ -91,16 +73,11 @@ test("a round's sheet is graded as the whole task, or else it is not comparable"
   expect(gradeOnEqualTerms(system, short, { keepsRound: true }).isComparable).toBe(false);
 });
 
-test.each(["format-2-worksheet.md", "keyword-worksheet.md"])(
-  "%s is not comparable",
-  async (name) => {
-    const text = readFileSync(join(PACKAGE_ROOT, "graders/fixtures", name), "utf8");
-    const own = await openSystem(PACKAGE_ROOT, parseWorksheet(text).front!.system);
-    expect(gradeOnEqualTerms(own, text)).toMatchObject({ sheet: text, isComparable: false });
-  },
-);
-
-test("a sheet for a later version of the task is not comparable", () => {
-  const later = OURS.replace(/^version: .*/m, "version: 99");
-  expect(gradeOnEqualTerms(system, later).isComparable).toBe(false);
+test.each(["format-2-worksheet.md", "keyword-worksheet.md"])("%s is migrated", async (name) => {
+  const text = readFileSync(join(PACKAGE_ROOT, "graders/fixtures", name), "utf8");
+  const own = await openSystem(PACKAGE_ROOT, parseWorksheet(text).front!.system);
+  expect(gradeOnEqualTerms(own, text)).toMatchObject({
+    sheet: expect.stringMatching(/^kata-worksheet: 3$[^]*^## Boxes$/m),
+    isComparable: true,
+  });
 });

@@ -1,26 +1,18 @@
-/* Grading, rendering and verifying a worksheet of any format. This is where the old formats are plugged in. */
+/* Reading, grading, rendering and verifying a worksheet. */
 
-export { adviseOnEdition } from "./advise-on-edition.ts";
-export { hasTypedSteps } from "../designs/task/typed-steps.ts";
-export { formatOf } from "./format-of.ts";
-export { format2System, keywordSystem } from "../compat/frozen-systems.ts";
-export { gradeBoard } from "./grade-board.ts";
 export { gradeWorksheet } from "./grade-worksheet.ts";
+export { migrateSheet } from "./migrate-sheet.ts";
 export { openWalkThrough } from "./open-walk-through.ts";
 export { failedIncidentsOf, playWorksheet } from "./play-worksheet.ts";
+export { readWorksheetFile, readWorksheetText } from "./read-worksheet-file.ts";
 export { renderMarkdown, renderReadable } from "./render-markdown.ts";
 export { withBasesOfPasses } from "./bases-of-passes.ts";
 export { blockedRunsOfWorksheet, replayWorksheet } from "./replay-worksheet.ts";
 export { reviewWorksheet } from "./review-worksheet.ts";
 export { sheetSubject } from "./sheet-subject.ts";
 export { listPassingEdits, verifyDefinition } from "./verify-definition.ts";
-export { atVersion, versionOf } from "./worksheet-versions.ts";
 
-export { upgradeSheet } from "./upgrade-sheet.ts";
-
-export { parseDiagram } from "../compat/format-1/diagram/parse-diagram.ts";
-export { mostCommonEdition } from "./most-common-edition.ts";
-export { challengeGuides } from "./challenge-guides.ts";
+export { challengesOf } from "../designs/task/default-challenges.ts";
 export type { Challenge } from "../designs/task/challenge.ts";
 export { withChallengeNote, withoutChallengeNote } from "../designs/sheet/challenge-notes.ts";
 

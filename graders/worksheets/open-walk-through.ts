@@ -1,6 +1,5 @@
 import { join } from "node:path";
 import { invalidFile } from "../designs/task/definition-error.ts";
-import { taskOfBegunLevel } from "../designs/task/editions/task-in-edition.ts";
 import {
   readWalkThroughFile,
   folderOf,
@@ -15,19 +14,14 @@ import { renderBlank } from "./render-markdown.ts";
 
 /**
  * Computes a design problem's walk-through. Undefined if it has none.
- * @param edition the edition of the user's stored worksheet for a level, if one was begun
  * @throws KataError `definition-invalid`
  */
-export function openWalkThrough(
-  workspace: string,
-  system: System,
-  edition?: number,
-): WalkThrough | undefined {
+export function openWalkThrough(workspace: string, system: System): WalkThrough | undefined {
   const { slug, design: task } = system;
   const file = findSystem(workspace, slug);
   const text = readWalkThroughFile(file);
-  if (text === undefined || task === undefined) return undefined;
-  const play = playScript(text, system, taskOfBegunLevel(task, edition), renderBlank);
+  if (text === undefined) return undefined;
+  const play = playScript(text, system, task, renderBlank);
   if (!Array.isArray(play)) return presentPlay(play);
   throw invalidFile(slug, join(folderOf(file), WALK_THROUGH_FILE), play);
 }

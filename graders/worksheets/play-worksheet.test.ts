@@ -93,12 +93,9 @@ describe("nothing is played", () => {
     expect(play(STORMING, request)).toMatchObject(obstacle),
   );
 
-  const resized = (size: string) =>
-    STORMING.replace(/^(\| (?!box|-)[^|]+\| \w+ +\|) *\d* *\| *\d* *\| *\d* *\|/gm, `$1 ${size} |`);
   test.for([
     ["unfinished", cart.blankText()],
     ["unreadable", setPolicy(STORMING, "retries=often")],
-    ["needsSize", resized("| |").replace(/^edition: \d+/m, "edition: 3")],
     ["overloaded", STORMING.replace(/^(\| Gateway +\|[^|]+\|)[^|]+/m, "$1 2 ")],
   ] as const)("on a sheet that is %s", ([kind, text]) =>
     expect(play(text)).toMatchObject({ kind }),

@@ -8,21 +8,18 @@ import type { Worksheet } from "../designs/sheet/document/parse-worksheet.ts";
 import type { Overrides } from "../designs/task/assumption-values.ts";
 import type { System } from "../designs/task/system.ts";
 import { sheetSubject } from "./sheet-subject.ts";
-import { atVersion, versionOf } from "./worksheet-versions.ts";
 
 /**
- * Plays a worksheet of any format through incidents, or says why that cannot be done.
+ * Plays a worksheet through incidents, or says why that cannot be done.
  * @param set the assumptions that have changed since the worksheet was written
  */
 export function playWorksheet(
-  definition: System,
+  system: System,
   worksheet: Worksheet,
   request: IncidentRequest,
   set: Overrides = {},
 ): Playing {
-  const system = atVersion(definition, versionOf(definition, worksheet));
   const subject = sheetSubject(system, worksheet, set);
-  if (subject === undefined) return { obstacle: { kind: "oneDiagram" } };
   return playSheet(subject, worksheet, request);
 }
 
@@ -31,13 +28,11 @@ export function playWorksheet(
  * @param set the assumptions that were changed for the grade
  */
 export function failedIncidentsOf(
-  definition: System,
+  system: System,
   worksheet: Worksheet,
-  { design, edition }: WorksheetReport,
+  { design }: WorksheetReport,
   set: Overrides = {},
 ): ReadonlyMap<string, IncidentResult> {
-  const system = atVersion(definition, versionOf(definition, worksheet));
-  const subject = sheetSubject(system, worksheet, set, edition);
-  if (subject === undefined || design === null) return new Map();
+  const subject = sheetSubject(system, worksheet, set);
   return failedIncidents(calculateSheet(subject, worksheet), design);
 }

@@ -1,4 +1,5 @@
 import { decodeWorksheet, parseWorksheet, statementOf } from "../../../graders/designs/index.ts";
+import { EncodingError } from "../../../graders/model/index.ts";
 import { WorkspaceError } from "../../workspace/api/operation.ts";
 
 const ASK_FOR_FILE = "Ask the sender for the .md file that Share saves on their whiteboard.";
@@ -43,9 +44,14 @@ export function systemOfReceived(text: string, systems: readonly string[]): stri
  * @throws WorkspaceError if it is not a worksheet for one of `systems`
  */
 export function readReceived(bytes: Uint8Array, systems: readonly string[]): string {
-  const text = decodeWorksheet(bytes);
-  systemOfReceived(text, systems);
-  return text;
+  try {
+    const text = decodeWorksheet(bytes);
+    systemOfReceived(text, systems);
+    return text;
+  } catch (error) {
+    if (!(error instanceof EncodingError)) throw error;
+    throw refusal(`Line ${error.line} ${error.why}.`, "Save the file as UTF-8, and open it again.");
+  }
 }
 
 function refusal(message: string, hint: string): WorkspaceError {

@@ -2,14 +2,7 @@ import { isUtf8 } from "node:buffer";
 import { existsSync, readFileSync } from "node:fs";
 import { join, relative } from "node:path";
 import { brotliDecompressSync, gzipSync } from "node:zlib";
-import { format2System, keywordSystem } from "../../../graders/worksheets/index.ts";
-import {
-  openSystemFile,
-  packSystems,
-  readCheckedFile,
-  sharedSources,
-  shareParts,
-} from "../../../graders/designs/index.ts";
+import { openSystemFile, packSystems, sharedSources } from "../../../graders/designs/index.ts";
 import { filesUnder, isSamePath, PACKAGE_ROOT, withSlashes } from "../../../graders/files/index.ts";
 import {
   catalogEntry,
@@ -174,7 +167,6 @@ async function computedFiles({
   katas,
   answers = new Map(),
 }: SiteLibrary): Promise<[string, Buffer][]> {
-  const builtIn = sharedSources([]).flatMap(({ slug }) => readCheckedFile(slug)?.current ?? []);
   const ofPacks = packs
     .flatMap(({ root: dir, namespace }) => packSystems(dir, namespace))
     .filter(canOpen);
@@ -206,11 +198,6 @@ async function computedFiles({
     [COMPUTED.readings, Object.fromEntries(readings)],
     ...lessons.map((it) => [COMPUTED.questions(it.name), readLessonQuestions(root, it)] as const),
     ...packs.map(({ namespace }) => [COMPUTED.packIndex(namespace), entriesOf(namespace)] as const),
-    ...builtIn.map((system) => {
-      const { slug } = system;
-      const frozen = { keywordSystem: keywordSystem(slug), format2System: format2System(slug) };
-      return [COMPUTED.frozenSystems(slug), shareParts(frozen, system)] as const;
-    }),
   ];
   return values.map(([path, value]) => {
     const json = Buffer.from(JSON.stringify(value));

@@ -1,5 +1,6 @@
 import { PAGE } from "./page.ts";
 import { createHash } from "../stand-ins/crypto.ts";
+import { migrateSheet } from "../../../graders/worksheets/index.ts";
 
 const PREFIX = `kata-draft:${PAGE.file}:`;
 /** The draft's storage key. It includes a hash of the blank worksheet, so each variant has its own draft. */
@@ -12,7 +13,10 @@ export function readDrafts(): { own: string | undefined; others: string[] } {
     const others = Object.keys(localStorage)
       .filter((key) => key.startsWith(PREFIX) && key !== DRAFT_KEY)
       .flatMap((key) => localStorage.getItem(key) ?? []);
-    return { own: localStorage.getItem(DRAFT_KEY) ?? undefined, others: [...new Set(others)] };
+    return {
+      own: localStorage.getItem(DRAFT_KEY) ?? undefined,
+      others: [...new Set(others)].map(migrateSheet),
+    };
   } catch {
     return { own: undefined, others: [] };
   }

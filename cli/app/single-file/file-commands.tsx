@@ -1,5 +1,4 @@
 import type { ReactElement, ReactNode } from "react";
-import { parseWorksheet } from "../../../graders/designs/index.ts";
 import { ActionButton } from "../whiteboard/actions/action-button.tsx";
 import { useWhiteboard } from "../whiteboard/state/whiteboard.ts";
 import { readDrafts } from "./drafts.ts";
@@ -39,18 +38,13 @@ export function FileStatus({ file, input, actions: { save } }: FileActions): Rea
   );
 }
 
-/** On a blank worksheet, offers the drafts of its other versions. Opening one copies it, so the original is kept. */
+/** On a blank worksheet, offers the drafts that other pages left for it. Opening one copies it, so the original is kept. */
 function OtherDrafts(): ReactNode {
   const { sheet } = useWhiteboard();
   if (sheet.text !== PAGE.markdown) return undefined;
-  return readDrafts().others.map((draft, index) => {
-    const { version = PAGE.system.version } = parseWorksheet(draft).front ?? {};
-    return (
-      <button key={index} type="button" className="asks" onClick={() => sheet.open(draft)}>
-        {version === PAGE.system.version
-          ? "Open your other draft"
-          : `Open your draft of version ${version}`}
-      </button>
-    );
-  });
+  return readDrafts().others.map((draft, index) => (
+    <button key={index} type="button" className="asks" onClick={() => sheet.open(draft)}>
+      Open your other draft
+    </button>
+  ));
 }

@@ -1,9 +1,12 @@
-import { type ReactElement, use, useState } from "react";
-import type { Session } from "../../../graders/rounds/index.ts";
+import { type ReactElement, use, useMemo, useState } from "react";
+import { scoreRound, type Session } from "../../../graders/rounds/index.ts";
+import { debriefOf, gradeInterview } from "../../../graders/study/index.ts";
 import { Button } from "../../ui/parts/button.tsx";
 import { ConfirmButton } from "../controls/confirm-button.tsx";
 import { download } from "../controls/download.ts";
 import { KataRound, RoundChoices } from "../whiteboard/interview/round-choices.tsx";
+import { FirstPage } from "../whiteboard/report/first-page.tsx";
+import { ReportDetails } from "../whiteboard/report/report-details.tsx";
 import { RoundReport } from "../whiteboard/report/round-report.tsx";
 import { RoundContext } from "../whiteboard/interview/use-round.ts";
 import type { KeptRound } from "./use-kept-round.ts";
@@ -28,6 +31,10 @@ function EndedRound({
   close,
 }: Pick<KeptRound, "rate" | "close"> & { readonly session: Session }): ReactElement {
   const [isSaved, setSaved] = useState(false);
+  const debrief = useMemo(() => {
+    const score = scoreRound(session, session.snapshots.get("final") ?? "");
+    return debriefOf(session, gradeInterview(session, score));
+  }, [session]);
   const name = `${session.setup.system}-round-${session.setup.seed}.jsonl`;
   const save = (): void => {
     download(
@@ -60,7 +67,14 @@ function EndedRound({
       <p className="soft">
         To put it into your history: <code>kata mock --resume {name}</code>
       </p>
-      <RoundReport session={session} sheet={session.snapshots.get("final") ?? ""} onRate={rate} />
+      <RoundReport discussion={debrief.discussion} onRate={rate}>
+        {(rateButton) => (
+          <>
+            <FirstPage debrief={debrief} rateButton={rateButton} />
+            <ReportDetails parts={debrief.details} />
+          </>
+        )}
+      </RoundReport>
     </>
   );
 }

@@ -1,6 +1,5 @@
 import { type ReactElement, StrictMode } from "react";
 import { createPageRoot } from "../browser/page-root.ts";
-import { provideFrozenSystems } from "../stand-ins/frozen-systems.ts";
 import { useSheet } from "../whiteboard/state/use-sheet.ts";
 import { ROUND_VIEWS } from "../whiteboard/interview/round-views.ts";
 import { WhiteboardView } from "../whiteboard/whiteboard-view.tsx";
@@ -40,7 +39,6 @@ function SingleFilePage(): ReactElement {
   );
 }
 
-provideFrozenSystems(PAGE);
 createPageRoot().render(
   <StrictMode>
     <SingleFilePage />

@@ -1,8 +1,9 @@
 import { decodeWorksheet, parseWorksheet, textOf } from "../../../graders/designs/index.ts";
-import { MAX_BYTES } from "../../../graders/model/index.ts";
+import { EncodingError, MAX_BYTES } from "../../../graders/model/index.ts";
 import { download } from "../controls/download.ts";
 import { askToConfirm } from "./ask-to-confirm.tsx";
 import { PAGE } from "./page.ts";
+import { migrateSheet } from "../../../graders/worksheets/index.ts";
 
 declare global {
   // File System Access API, which only some browsers have.
@@ -76,7 +77,12 @@ function mayOverwrite({ name }: SheetFile): Promise<boolean> {
 }
 
 async function readText(file: File): Promise<string> {
-  return decodeWorksheet(new Uint8Array(await file.arrayBuffer()));
+  try {
+    return migrateSheet(decodeWorksheet(new Uint8Array(await file.arrayBuffer())));
+  } catch (error) {
+    if (!(error instanceof EncodingError)) throw error;
+    throw new Error(`Cannot read ${file.name}: ${error.message}.`, { cause: error });
+  }
 }
 
 function withUnixLines(text: string): string {

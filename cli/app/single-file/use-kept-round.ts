@@ -1,5 +1,5 @@
 import { useState } from "react";
-import { parseWorksheet, readSheet } from "../../../graders/designs/index.ts";
+import { parseWorksheet } from "../../../graders/designs/index.ts";
 import {
   roundSheet,
   selfRating,
@@ -33,15 +33,14 @@ export interface KeptRound {
 
 /** This page's mock interview, stored in the browser. */
 export function useKeptRound(sheet: Sheet): KeptRound {
-  const stated = readSheet(sheet.text).worksheet.front?.version;
-  const version = stated ?? PAGE.system.version;
+  const key = keyFor(sheet.text);
   const stored = (): LiveRound | undefined =>
-    PAGE.audience === "candidate" ? roundFrom(version, readRound(version)) : undefined;
+    PAGE.audience === "candidate" ? roundFrom(key, readRound(key)) : undefined;
   const [live, setLive] = useState(stored);
-  const [seenVersion, setSeenVersion] = useState(version);
-  // Opening the draft of an earlier version restores that version's mock interview.
-  if (version !== seenVersion) {
-    setSeenVersion(version);
+  const [seenKey, setSeenKey] = useState(key);
+  // Opening an older page's draft restores that page's mock interview.
+  if (key !== seenKey) {
+    setSeenKey(key);
     if (live === undefined) setLive(stored());
   }
   const start = async (choices: Choices): Promise<void> => {
@@ -50,8 +49,8 @@ export function useKeptRound(sheet: Sheet): KeptRound {
     const overrides = parseWorksheet(PAGE.markdown).front?.set ?? {};
     const { events } = startSession(PAGE.system, { ...choices, role: "solo", seed, overrides });
     sheet.open(roundSheet(PAGE.system, PAGE.markdown));
-    keepRound(PAGE.system.version, events);
-    setLive(roundFrom(PAGE.system.version, events));
+    keepRound(PREFIX, events);
+    setLive(roundFrom(PREFIX, events));
   };
   return {
     live,
@@ -60,34 +59,39 @@ export function useKeptRound(sheet: Sheet): KeptRound {
       if (live === undefined) return;
       const { session } = live;
       const events = [...session.events, selfRating(session, question, made)];
-      keepRound(session.system.version, events);
-      setLive(roundFrom(session.system.version, events));
+      keepRound(key, events);
+      setLive(roundFrom(key, events));
     },
     close() {
-      keepRound(live?.session.system.version ?? version, []);
+      keepRound(key, []);
       setLive(undefined);
     },
   };
 }
 
-function roundFrom(version: number, events: readonly SessionEvent[]): LiveRound | undefined {
+/** The storage key of a worksheet's mock interview. Up to 0.8.0, it ended in the worksheet's `version`. */
+function keyFor(sheet: string): string {
+  return PREFIX + (/^version: (\d+)$/m.exec(sheet)?.[1] ?? "");
+}
+
+function roundFrom(key: string, events: readonly SessionEvent[]): LiveRound | undefined {
   try {
-    return new LiveRound(PAGE.system, events, (log) => keepRound(version, log));
+    return new LiveRound(PAGE.system, events, (log) => keepRound(key, log));
   } catch {
     return undefined; // A missing or damaged interview must not keep the board from opening.
   }
 }
 
-/** Reads the stored events of the mock interview for one version of the design problem. Empty if there are none. */
-function readRound(version: number): SessionEvent[] {
+/** Reads the stored events of the mock interview. Empty if there are none. */
+function readRound(key: string): SessionEvent[] {
   try {
-    const events: unknown = JSON.parse(readStored(PREFIX + version) ?? "[]");
+    const events: unknown = JSON.parse(readStored(key) ?? "[]");
     return Array.isArray(events) ? (events as SessionEvent[]) : [];
   } catch {
     return [];
   }
 }
 
-function keepRound(version: number, events: readonly SessionEvent[]): void {
-  store(PREFIX + version, events.length === 0 ? undefined : JSON.stringify(events));
+function keepRound(key: string, events: readonly SessionEvent[]): void {
+  store(key, events.length === 0 ? undefined : JSON.stringify(events));
 }

@@ -28,8 +28,6 @@ import type * as CodeHash from "../../../graders/katas/catalog/hash/code-hash.ts
 import type * as CodeHashStandIn from "./stand-ins/code-hash.ts";
 import type * as PackIndex from "../../../graders/katas/catalog/packs/pack-index.ts";
 import type * as PackIndexStandIn from "./stand-ins/pack-index.ts";
-import type * as FrozenSystems from "../../../graders/compat/frozen-systems.ts";
-import type * as FrozenSystemsStandIn from "./stand-ins/frozen-systems.ts";
 import type * as DescribeReading from "../../../graders/study/plan/describe-reading.ts";
 import type * as DescribeReadingStandIn from "./stand-ins/describe-reading.ts";
 import type * as LessonQuestions from "../../../graders/study/cards/lesson-questions.ts";
@@ -77,7 +75,6 @@ export type StandIns = [
   Fits<typeof PrebuiltStandIn, typeof Prebuilt>,
   Fits<typeof CodeHashStandIn, typeof CodeHash>,
   Fits<typeof PackIndexStandIn, typeof PackIndex>,
-  Fits<typeof FrozenSystemsStandIn, typeof FrozenSystems>,
   Fits<typeof DescribeReadingStandIn, typeof DescribeReading>,
   Fits<typeof LessonQuestionsStandIn, typeof LessonQuestions>,
   Fits<typeof FinishBuildStandIn, typeof FinishBuild>,

@@ -1,14 +1,12 @@
 // @vitest-environment happy-dom
 import { expect, test } from "vitest";
+import { askingSystem } from "../../../graders/fixtures/design-sheet.ts";
 import { click, pageOf, renderPage } from "./fixtures/render-board.tsx";
 
 test("a question with one answer has radio buttons, even if the file ticks two answers", () => {
   const text = renderPage(
-    pageOf(
-      "ticket-booking",
-      "candidate",
-      (sheet) => sheet.replace(/- \[ \] a\.(.*\n)- \[ \] b\./, "- [x] a.$1- [x] b."),
-      3,
+    pageOf(askingSystem("ticket-booking"), "candidate", (sheet) =>
+      sheet.replace(/- \[ \] a\.(.*\n)- \[ \] b\./, "- [x] a.$1- [x] b."),
     ),
   );
   click("Show the whole worksheet");

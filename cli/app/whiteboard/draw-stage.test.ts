@@ -1,7 +1,7 @@
 // @vitest-environment happy-dom
 import { fireEvent, screen } from "@testing-library/react";
 import { expect, test } from "vitest";
-import { plainArrowsOf, readBoard, reverseArrow, TYPED } from "../../../graders/designs/index.ts";
+import { plainArrowsOf, readBoard, reverseArrow } from "../../../graders/designs/index.ts";
 import { box, button, click, fill, press, renderBoard } from "./fixtures/render-board.tsx";
 
 function openDraw(): () => string {
@@ -128,7 +128,7 @@ test("typing labels an arrow, and the label survives a rename, an insertion and 
   click("Details", "Arrow from Web to Client");
   quickAdd("Gateway");
   expect(labels()).toEqual([{ from: "Web", to: "Gateway", text: "DNS -> @edge" }]);
-  const reversed = reverseArrow(saved(), labels()[0]!, TYPED);
+  const reversed = reverseArrow(saved(), labels()[0]!);
   expect(readBoard(reversed).sketch.labels).toMatchObject([{ from: "Gateway", to: "Web" }]);
   click("Delete this box and its steps");
   expect(labels()).toEqual([]);

@@ -1,6 +1,8 @@
 // @vitest-environment happy-dom
 import { screen } from "@testing-library/react";
 import { expect, test } from "vitest";
+import { loadSystem } from "../../../graders/designs/authoring/open/load-system.ts";
+import { PACKAGE_ROOT } from "../../../graders/files/package-root.ts";
 import { click, fill, pageOf, press } from "./fixtures/render-board.tsx";
 import {
   choose,
@@ -109,12 +111,14 @@ test("a challenge that kata cannot test has the interviewer's question, and a mo
 });
 
 test("a card unfolds kata's assumptions only if its pass rests on them", () => {
-  const inEdition4 = pageOf("url-shortener", "answers", undefined, 4).markdown;
-  const silent = inEdition4
-    .replace(/(?<=Web servers->>Redis: read links).*/, "")
-    .replaceAll(/^(\| URL store \| \w+ \|)(?:[^|]*\|){3}/gm, "$1 | | |");
+  const system = loadSystem(PACKAGE_ROOT, "url-shortener");
+  const withoutLogic = { ...system, design: { ...system.design, logic: {} } };
+  const silent = OURS.replace(/(?<=Web servers->>Redis: read links).*/, "").replaceAll(
+    /^(\| URL store \| \w+ \|)(?:[^|]*\|){3}/gm,
+    "$1 | | |",
+  );
   const isUnfolded = () => screen.getByText("kata’s assumptions").closest("details")!.open;
-  review(silent);
+  renderReview(withoutLogic, silent);
   click(/expired link/);
   expect(isUnfolded()).toBe(true);
   click(/A machine dies/);

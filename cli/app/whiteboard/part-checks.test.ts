@@ -33,7 +33,6 @@ const kept = realRules.filter(({ checks = {} }) => !PART_RULES.some((id) => id i
 const madeUp: Rule = {
   title: "The API fits",
   topic: "schema",
-  since: 2,
   stage: "sheet",
   check,
   messages: {},
@@ -55,7 +54,7 @@ test("Review asks a question about an operation, and shows the failure that foll
 
 test("the terminal prints the line to write for each choice", () => {
   const sheet = parseWorksheet(shortenerSheet());
-  const report = gradeWorksheet(SHORTENER, sheet, { hints: false, threshold: 60 });
+  const report = gradeWorksheet(SHORTENER, sheet, { threshold: 60 });
   expect(worksheetText(report, "sheet.md", { columns: 100, color: false })).toMatch(
     /Field 9\n +→ line \d+: POST \/urls .* # f9\n/,
   );

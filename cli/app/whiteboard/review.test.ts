@@ -4,13 +4,7 @@ import { expect, test } from "vitest";
 import { withoutValues } from "../../../graders/fixtures/answers-without-values.ts";
 import { setBoxCell } from "../../../graders/designs/sheet/edit/edit-boxes.ts";
 import { click, fill, pageOf, renderBoard } from "./fixtures/render-board.tsx";
-import {
-  choose,
-  openChallenge,
-  renderReview,
-  textOf,
-  typeStep,
-} from "./fixtures/render-review.tsx";
+import { openChallenge, renderReview, textOf, typeStep } from "./fixtures/render-review.tsx";
 
 const OURS = withoutValues("uber", pageOf("uber", "answers").markdown);
 const SILENT = OURS.replace(/write assignments \[guard=state\] only.*/, "write assignments");
@@ -130,16 +124,6 @@ test("an overloaded box is resized in its challenge, which says when a change di
   resize("4");
   expect(textOf(".challenge-card [role=status]")).toContain("did not fix");
   resize("90");
-  expect(openChallenge()[1]).toBe("Passed");
-});
-
-test("an older sheet's ticked question is a radio list", () => {
-  const older = pageOf("uber", "answers", undefined, 3).markdown;
-  renderReview("uber", older.replace("- [x]", "- [ ]"));
-  expect(textOf(".challenge-card h4")).toContain("Two servers pick the same free driver");
-  choose(textOf(".review-choices label"));
-  expect(openChallenge()[1]).toBe("Failed");
-  choose(/^A condition, a shared lock/);
   expect(openChallenge()[1]).toBe("Passed");
 });
 

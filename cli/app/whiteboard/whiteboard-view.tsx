@@ -23,6 +23,7 @@ import type { Sheet } from "./state/use-sheet.ts";
 import { DispatchContext, useUi } from "./state/use-ui.ts";
 import { WhiteboardContext } from "./state/whiteboard.ts";
 import { useWhiteboardState } from "./state/use-whiteboard-state.ts";
+import { useListedRequests } from "./state/use-listed-requests.ts";
 
 interface Props extends RoundProps {
   readonly page: PageData;
@@ -53,12 +54,12 @@ interface Props extends RoundProps {
 
 /** The whole whiteboard, for the app and for the single-file page. */
 export function WhiteboardView(props: Props): ReactElement {
-  const { page, sheet, isStandalone = false, compareAddress, actions = [], roundPanel } = props;
+  const { page, isStandalone = false, compareAddress, actions = [], roundPanel } = props;
+  const sheet = useListedRequests(props.sheet, page.system.design);
   const [ui, dispatch] = useUi(sheet, () => ({
     ...INITIAL_UI,
     stage: props.challenge ? "review" : (props.opensIn ?? firstStage(page, sheet.text)),
     challenge: props.challenge,
-    isRunning: page.audience === "answers",
   }));
   const live = props.live?.session.isDone === false ? props.live : undefined;
   const changed = live?.session.change?.set ?? page.changed;
@@ -69,7 +70,7 @@ export function WhiteboardView(props: Props): ReactElement {
   const keptView = useRef<KeptView>(undefined);
   useShortcuts(whiteboard, dispatch, actions);
 
-  const isOnBoard = whiteboard.hasBoard && ui.view === "board";
+  const isOnBoard = ui.view === "board";
   const views = props.roundViews;
   const stage = round.lockedStages.includes(ui.stage) ? "draw" : ui.stage;
   const content = (

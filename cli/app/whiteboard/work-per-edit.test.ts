@@ -48,7 +48,7 @@ test.for([
   ["a design", ""],
   ["a round's sheet, which asks for fewer estimates,", "\nestimates: 3"],
 ])("an edit of %s in Review reads the sheet once, and calculates once it is run", ([, field]) => {
-  renderBoard("twitter", "answers", (sheet) => sheet.replace(/^version: .*/m, `$&${field}`));
+  renderBoard("twitter", "answers", (sheet) => sheet.replace(/^system: .*/m, `$&${field}`));
   fireEvent.keyDown(box("Fan-out"), { key: "ArrowRight" });
   click(box("Fan-out"));
   click(/^Add machines/);

@@ -21,7 +21,6 @@ export function answerOf(system: System): string {
  */
 export function gradeAnswer(system: System, text: string): void {
   const { design } = gradeWorksheet(system, parseWorksheet(text), {
-    hints: false,
     threshold: PASS_MARK_PERCENT,
   });
   if (design?.isComputed !== true) throw new Error(JSON.stringify(design?.problems));

@@ -15,7 +15,6 @@ export const BASE_STYLE: string = "cli/ui/parts";
 const STAND_INS = {
   "node:crypto": "crypto.ts",
   "node:module": "module.ts",
-  "/frozen-systems.ts": "frozen-systems.ts",
 };
 
 /** Returns the shim that replaces an import in the browser, if there is one. */

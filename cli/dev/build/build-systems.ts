@@ -1,7 +1,6 @@
 import { gzipSync } from "node:zlib";
 import { findSystems, INTERVIEW_FILE } from "../../../graders/designs/task/find-systems.ts";
 import { folderOf } from "../../../graders/designs/task/read-definition-file.ts";
-import { packSystem } from "../../../graders/designs/task/shared-parts.ts";
 import {
   type CheckedSystem,
   checkedFile,
@@ -18,7 +17,7 @@ export function run(step: BuildStep): void {
     if (step.reuses(checkedFile(slug), file, folderOf(file), INTERVIEW_FILE)) continue;
     const checked: CheckedSystem = {
       sourceHash: hashSources(file),
-      ...packSystem(readSystem(file)),
+      system: readSystem(file),
     };
     step.write(checkedFile(slug), gzipSync(JSON.stringify(checked)));
   }

@@ -17,8 +17,10 @@ import type { BuildStep } from "./step.mjs";
 const BUNDLED = [
   "@ai-sdk",
   "@clack/prompts",
+  "@exodus/bytes",
   "@lezer",
   "@modelcontextprotocol/server",
+  "@zip.js/zip.js",
   "chokidar",
   "commander",
   "csv-parse",
@@ -32,6 +34,7 @@ const BUNDLED = [
   "jsonc-parser",
   "marked",
   "minisearch",
+  "papaparse",
   "pluralize-esm",
   "react",
   "react-dom",

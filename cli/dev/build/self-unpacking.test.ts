@@ -1,13 +1,14 @@
 import { runInNewContext } from "node:vm";
-import fc from "fast-check";
-import { expect, test } from "vitest";
-import { declareBytes } from "./self-unpacking.ts";
+import { expect, test, vi } from "vitest";
+import { selfUnpacking } from "./self-unpacking.ts";
 
-test("any bytes come back, from a string that cannot end its script element", () => {
-  const comesBack = fc.property(fc.uint8Array({ maxLength: 40, size: "max" }), (bytes) => {
-    const code = declareBytes(bytes);
-    expect(code).not.toMatch(/<[/!s]/i);
-    expect([...runInNewContext(`${code}\nbytes`)]).toEqual([...bytes]);
-  });
-  fc.assert(comesBack, { seed: 1 });
+test("a script comes back whole, from code that cannot end its script element", async () => {
+  const script = 'console.log("</script><!-- 4 × 10 µs 試 🙂");\n';
+  const code = selfUnpacking(script);
+  expect(code).not.toMatch(/<[/!s]/i);
+  const replaceWith = vi.fn<(element: object) => void>();
+  const document = { createElement: () => ({}), querySelector: () => ({ replaceWith }) };
+  const globals = { document, atob, Uint8Array, Blob, DecompressionStream, Response };
+  await runInNewContext(`(async () => {${code}})()`, globals);
+  expect(replaceWith).toHaveBeenCalledWith({ type: "module", textContent: script });
 });

@@ -29,7 +29,6 @@ const REPLACED_MODULES: readonly string[] = [
   "graders/katas/catalog/hash/code-hash.ts",
   "graders/katas/catalog/packs/pack-index.ts",
   "graders/designs/authoring/open/require-unchanged.ts",
-  "graders/compat/frozen-systems.ts",
   "graders/study/cards/lesson-questions.ts",
   "graders/study/plan/describe-reading.ts",
   "cli/workspace/finish-build.ts",

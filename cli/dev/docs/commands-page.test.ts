@@ -9,9 +9,7 @@ test("the reference of the commands is up to date", () => {
   expect(readFileSync(docsPage(path), "utf8"), "Run: npm run build && npm run docs").toBe(page);
 });
 
-test("it covers subcommands, options and hidden commands, and only lists old names", () => {
+test("it covers subcommands, options and hidden commands", () => {
   expect(page).toMatch(/^### kata author verify\n[^#]*`--quick`/m);
   expect(page).toContain("## kata completion");
-  expect(page).toMatch(/`regrade` +\| `kata grade --outdated`/);
-  expect(page).not.toContain("## kata regrade");
 });

@@ -5,9 +5,6 @@ import { type CommandOption, GLOBAL_OPTIONS } from "../../terminal/commands/usag
 
 /** The reference of the commands: its path under docs/, and its text. */
 export async function commandsPage(): Promise<[string, string]> {
-  const oldNames = COMMANDS.flatMap(({ name, replacedBy }) =>
-    replacedBy === undefined ? [] : [[`\`${name}\``, `\`kata ${replacedBy}\``]],
-  );
   const text = [
     "# Commands",
     "<!-- Generated from the usage.ts files in cli/terminal/commands by `npm run build && npm run docs`. -->",
@@ -17,12 +14,7 @@ export async function commandsPage(): Promise<[string, string]> {
       "[Errors and exit codes](errors.md) have their own page.",
     "Every command takes these options:",
     optionTable(GLOBAL_OPTIONS),
-    ...COMMANDS.filter(({ replacedBy }) => replacedBy === undefined).flatMap((entry) =>
-      describeCommand(entry, ["kata"]),
-    ),
-    "## Old names",
-    "These names from earlier releases still work.",
-    table(["old name", "today's command"], oldNames),
+    ...COMMANDS.flatMap((entry) => describeCommand(entry, ["kata"])),
   ].join("\n\n");
   return ["reference/commands.md", await format(text, { parser: "markdown", printWidth: 100 })];
 }

@@ -43,7 +43,8 @@ export function readApi(root: string): ApiModule[] {
   const modules = Object.entries(exports).flatMap(([subpath, target]) => {
     if (typeof target === "string") return [];
     const file = new DeclarationFile(join(root, target.types));
-    return { specifier: name + subpath.slice(1), file, exported: withMembers(file.exports()) };
+    const documented = file.exports().filter(({ comment }) => !comment?.includes("@internal"));
+    return { specifier: name + subpath.slice(1), file, exported: withMembers(documented) };
   });
   const publicKeys = modules.flatMap(({ exported }) => exported.map((it) => keyOf(it.declaration)));
   return modules.map(({ specifier, file, exported }) => {

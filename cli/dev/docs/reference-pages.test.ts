@@ -6,7 +6,7 @@ import { referencePages } from "./reference-pages.ts";
 
 const MODULES = {
   index: `/** Toys. */
-export { Box, open, /** The old name. */ open as unlock } from "./box.ts";
+export { Box, open, /** The old name. */ open as unlock, /** @internal */ open as unbolt } from "./box.ts";
 export * from "./bare.ts";
 export * as arg from "./args/arg.ts";`,
   box: `/** Not importable. */

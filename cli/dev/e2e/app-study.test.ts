@@ -152,9 +152,8 @@ describe("studying in the app", IN_BROWSER, () => {
     await page.locator("#budgets:focus").waitFor();
     await expectUsable(page);
 
-    await page.evaluate("location.hash = '#/manual/practice/assistant:tools'");
+    await page.evaluate("location.hash = '#/manual/reference/mcp:tools'");
     await page.locator("#tools:focus").waitFor();
-    expect(page.url()).toMatch(/#\/manual\/reference\/mcp:tools$/);
   });
 
   test("on a phone, by keyboard: a follow-up and an estimate", async ({ app, page }) => {

@@ -17,9 +17,9 @@ export class Assistant {
   blocks: string[] = [];
   #pid: number | null = null;
 
-  private constructor(cwd: string, options: ClientOptions = {}, name = "test") {
+  private constructor(cwd: string, options: ClientOptions = {}) {
     this.cwd = cwd;
-    this.client = new Client({ name, version: "1" }, options);
+    this.client = new Client({ name: "test", version: "1" }, options);
     const errors: Error[] = [];
     this.client.onerror = (error) => errors.push(error);
     onTestFinished(async () => {
@@ -33,9 +33,8 @@ export class Assistant {
     cwd = awkwardFolder(),
     env = {},
     options: ClientOptions = {},
-    clientName?: string,
   ): Promise<Assistant> {
-    const assistant = new Assistant(cwd, options, clientName);
+    const assistant = new Assistant(cwd, options);
     const transport = new StdioClientTransport({
       command: process.execPath,
       args: [MAIN, "mcp", cwd],
@@ -48,13 +47,9 @@ export class Assistant {
   }
 
   /** Connects to a server in this process, which uses the test's clock. */
-  static async inProcess(
-    now = (): number => 0,
-    clientName?: string,
-    cwd?: string,
-  ): Promise<Assistant> {
+  static async inProcess(now = (): number => 0, cwd?: string): Promise<Assistant> {
     const workspace = testWorkspace(cwd);
-    const assistant = new Assistant(workspace.name, {}, clientName);
+    const assistant = new Assistant(workspace.name);
     const [clientSide, serverSide] = InMemoryTransport.createLinkedPair();
     await createServer({ workspace, now }, new Set()).connect(serverSide);
     await assistant.client.connect(clientSide);

@@ -200,7 +200,10 @@ describe.skipIf(process.platform === "win32")("kata pack add", () => {
     expect(await place.kata(["history"])).toMatchObject({ code: 0 });
     const share = { schemaVersion: 1, as: "ada", sharedAt: "2026-11-21", grades: [] };
     writeFileSync(join(place.workspace, "ada.json"), JSON.stringify(share));
-    expect(await place.kata(["compare", "ada.json"])).toMatchObject({ code: 0, stderr: "" });
+    expect(await place.kata(["group", "compare", "ada.json"])).toMatchObject({
+      code: 0,
+      stderr: "",
+    });
     await place.kata(["pack", "remove", "acme"]);
   });
 
@@ -234,8 +237,8 @@ describe.skipIf(process.platform === "win32")("kata pack add", () => {
     expect(await place.kata(["pack", "add", "../acme"])).toMatchObject({ code: 0 });
     rmSync(join(place.pack, `katas/${EXAMPLE}/README.md`));
     symlinkSync("/etc/hostname", join(place.pack, `katas/${EXAMPLE}/README.md`));
-    for (const command of ["show", "start", "grade", "verify"]) {
-      const run = await place.kata([command, "acme/high-water-mark"]);
+    for (const command of [["show"], ["start"], ["grade"], ["author", "verify"]]) {
+      const run = await place.kata([...command, "acme/high-water-mark"]);
       expect(run).toMatchObject({ code: 4, stdout: "" });
       expect(run.stderr).toContain("is a link");
     }

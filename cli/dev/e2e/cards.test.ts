@@ -25,13 +25,15 @@ beforeEach(() => {
 });
 
 const list = async (...args: string[]) =>
-  JSON.parse((await user.kata("cards", ...args, "--json")).replace(/^Warning.*/, "")) as Listed;
+  JSON.parse(
+    (await user.kata("practice", "cards", ...args, "--json")).replace(/^Warning.*/, ""),
+  ) as Listed;
 
 const rate = (card: string, rating: Rating, turn = 0) =>
   rateCard(user.dir, { card, turn, rating, at: user.at(11, 0), seconds: 9 });
 
 test("asks, reveals only then, and keeps each rating at once", async () => {
-  const cli = new LiveCli(user.dir, ["cards", "--chapter", "caching"], {}, "pipes");
+  const cli = new LiveCli(user.dir, ["practice", "cards", "--chapter", "caching"], {}, "pipes");
   await cli.read(/1 of 5, caching[^]*press Enter/);
   expect(cli.output).not.toContain("Trade-off");
   cli.type("\n");
@@ -43,7 +45,7 @@ test("asks, reveals only then, and keeps each rating at once", async () => {
 });
 
 test("a mistyped rating is taken back, during the session or after it", async () => {
-  const cli = new LiveCli(user.dir, ["cards", "--chapter", "interview"], {}, "pipes");
+  const cli = new LiveCli(user.dir, ["practice", "cards", "--chapter", "interview"], {}, "pipes");
   cli.type("\n1\nu\n\n3\n\n4\nq\n");
   await cli.read(/1 of 5, interview[^]*Took back[^]*1 of 5, interview[^]*You rated 2 cards/);
   expect(readReviews(user.dir)).toMatchObject([{ rating: "good" }, { rating: "easy" }]);
@@ -79,7 +81,9 @@ test("practice ahead asks what is due by the date, then new cards, then what was
   expect(await ahead()).toEqual(expect.arrayContaining(easy));
   user.write(".kata/plan.json", JSON.stringify({ start: "2026-11-20", days: 7, edition: 2 }));
   expect(await ahead()).toEqual([forgotten, known, ...fresh]);
-  expect(await user.kata("cards", "--ahead", "friday")).toContain("2026-11-22 or later");
+  expect(await user.kata("practice", "cards", "--ahead", "friday")).toContain(
+    "2026-11-22 or later",
+  );
 });
 
 test("a chapter's new cards are those that the plan counts for its lesson", async () => {
@@ -100,7 +104,9 @@ test("five new cards a day; one that was forgotten comes back before one that wa
   );
   user.write(".kata/cards.ndjson", `${reviews.join("\n")}\n{"card":`);
   expect((await list()).today).toEqual([]);
-  expect(await user.kata("cards", "--json")).toMatch(/^Warning: line 6 of .*cards\.ndjson/);
+  expect(await user.kata("practice", "cards", "--json")).toMatch(
+    /^Warning: line 6 of .*cards\.ndjson/,
+  );
   expect(await user.kata("history")).toMatch(/^cards +\d+ +5\b/m);
   user.today = "2026-11-22";
   const next = (await list()).today;
@@ -111,7 +117,7 @@ test("five new cards a day; one that was forgotten comes back before one that wa
 test("the cards of a kata are locked with its solution", async () => {
   const katasOf = ({ cards }: Listed) => [...new Set(cards.flatMap(({ kata }) => kata ?? []))];
   expect(katasOf(await list())).toEqual([]);
-  expect(await user.kata("cards", "lru-cache")).toContain(
+  expect(await user.kata("practice", "cards", "lru-cache")).toContain(
     "kata practice cards lru-cache --give-up",
   );
   user.passes("lru-cache", 0);
@@ -119,7 +125,7 @@ test("the cards of a kata are locked with its solution", async () => {
 });
 
 test("the Anki deck has its headers and a row of four fields for each open card", async () => {
-  await user.kata("cards", "--export", "anki");
+  await user.kata("practice", "cards", "--export", "anki");
   const deck = user.read("kata-anki.txt");
   expect(deck).toMatch(/^#separator:Tab\n#html:true\n/);
   const rows: string[][] = parse(deck, { delimiter: "\t", comment: "#", comment_no_infix: true });
@@ -132,6 +138,6 @@ test("the Anki deck has its headers and a row of four fields for each open card"
     "judgment",
   ]);
   user.write("notes.txt", "mine");
-  await user.kata("cards", "--export", "anki", "--out", "notes.txt");
+  await user.kata("practice", "cards", "--export", "anki", "--out", "notes.txt");
   expect(user.read("notes.txt")).toBe("mine");
 });

@@ -1,4 +1,5 @@
 import { expect, test } from "vitest";
+import { packageVersion } from "../../../graders/katas/index.ts";
 import { answerSheet } from "../../../graders/fixtures/answer-sheet.ts";
 import { ClassFolder } from "./class-folder.ts";
 
@@ -11,7 +12,7 @@ test("sheets are graded in shards, with late rules, feedback and a platform's re
   const place = new ClassFolder({
     "ada/worksheets/url-shortener.md": OURS,
     "bob.md": NO_REPLICA.replaceAll("URL store", MARKUP),
-    "cy.md": OURS.replace(/^version: .*/m, "version: 99"),
+    "cy.md": `${OURS}\n## Assumptions\n\n| id | given | yours |\n|---|---|---|\n${"| peakFactor | 3 | 2 |\n".repeat(2)}`,
   });
   place.write("roster.csv", "student,submitted\nada,2026-12-19T08:00Z\nbob,\ncy,\ndi,\n");
   for (const shard of ["1", "2"])
@@ -64,20 +65,15 @@ test.each([
   expect(run.stderr.replaceAll(/\s+/g, " ")).toContain(words);
 });
 
-test("a class keeps its edition until the teacher changes it", async () => {
-  // Only edition 3 fails a timeout that is too short.
-  const impatient = answerSheet({}, 3).replace("mode=insert]", "mode=insert, timeout=1ms]");
-  const place = new ClassFolder({ "ada.md": impatient });
-  const statusWith = async (...args: string[]) =>
-    JSON.parse((await place.kata([...GRADE, "--json", ...args])).stdout).grades[0].status;
-  expect(await statusWith("--edition", "2")).toBe("passed");
-  expect(await statusWith()).toBe("passed");
-  // Simulates the state after a run that graded only coding katas: no design problem stores an edition.
-  const file = "results/state/class.json";
-  place.write(file, JSON.stringify({ ...JSON.parse(place.read(file)), katas: [] }));
-  expect(await statusWith()).toBe("passed");
-  expect(await statusWith("--edition", "3")).toBe("failed");
-  expect(await statusWith("--out", "another-class")).toBe("failed");
+test("an edition in a worksheet's header does not choose the rules", async () => {
+  // Edition 2 passed a timeout that is too short.
+  const impatient = answerSheet({}).replace("mode=insert]", "mode=insert, timeout=1ms]");
+  const place = new ClassFolder({
+    "ada.md": impatient.replace(/^system:/m, "edition: 2\nsystem:"),
+  });
+  const { grades, warnings } = JSON.parse((await place.kata([...GRADE, "--json"])).stdout);
+  expect(grades).toMatchObject([{ status: "failed", kataVersion: packageVersion() }]);
+  expect(warnings.join()).not.toContain("--regrade");
 });
 
 test("a dispute reaches the teacher, whose ruling on the challenge counts for that student only", async () => {

@@ -11,7 +11,6 @@ import { readPackContents } from "../../workspace/packs/contents/pack-contents.t
 import { proveForUse } from "../../workspace/packs/prove-for-use.ts";
 import { testWorkspace } from "./test-workspace.ts";
 import { parse } from "yaml";
-import { NEWEST_EDITION } from "../../../graders/designs/task/editions/editions.ts";
 import { filesUnder } from "../../../graders/files/files-under.ts";
 import { GradeReport } from "../../../graders/model/grade-report.ts";
 import { EXAMPLE, PackFolder, SOUND } from "./pack-folder.ts";
@@ -121,8 +120,16 @@ describe("a pack for students", () => {
       code: 0,
     });
     expect(await student("start", SLUG)).toMatchObject({ code: 0, stderr: "" });
-    for (const command of ["solution", "review", "hunt", "repair", "verify"])
-      expect((await student(command, SLUG)).stderr).toContain("was built for students");
+    for (const command of [
+      "review --solution",
+      "review",
+      "practice hunt",
+      "practice repair",
+      "author verify",
+    ])
+      expect((await student(...command.split(" "), SLUG)).stderr).toContain(
+        "was built for students",
+      );
   });
 
   test("tells a slow attempt from a sound one, and calls that an estimate", async () => {
@@ -216,23 +223,29 @@ describe.skipIf(process.platform !== "linux")("autograders", () => {
     });
   });
 
-  test("one that is set up again keeps its edition of the design rules", async () => {
+  test("setting one up again with another version of kata warns that the rules may differ", async () => {
     const script = join(place.workspace, "designs/run_autograder");
-    const editionAfter = async (...options: string[]) => {
-      const args = ["class", "setup", "gradescope", "--designs", "url-shortener", ...options];
-      const run = await place.kata([...args, "--out", "designs"], {
-        ...env,
-        PATH: pathWithStandInNpm(),
-      });
+    const setUpDesigns = async () => {
+      const args = [
+        "class",
+        "setup",
+        "gradescope",
+        "--designs",
+        "url-shortener",
+        "--out",
+        "designs",
+      ];
+      const run = await place.kata(args, { ...env, PATH: pathWithStandInNpm() });
       expect(run).toMatchObject({ code: 0 });
-      return Number(/ --edition (\d+)/.exec(fs.readFileSync(script, "utf8"))?.[1]);
+      return run.stderr.replaceAll(/\s+/g, " ");
     };
-    expect(await editionAfter()).toBe(NEWEST_EDITION.number);
-    expect(await editionAfter("--edition", "1")).toBe(1);
-    expect(await editionAfter()).toBe(1);
-    // Release 0.5.0 wrote no `--edition`, and graded by edition 2.
-    fs.writeFileSync(script, fs.readFileSync(script, "utf8").replace(" --edition 1", ""));
-    expect(await editionAfter()).toBe(2);
+    const setVersion = (text: string) =>
+      fs.writeFileSync(script, fs.readFileSync(script, "utf8").replace(/ kata-version: \S+/, text));
+    expect((await setUpDesigns()) + (await setUpDesigns())).not.toContain("Warning");
+    setVersion(" kata-version: 0.0.1");
+    expect(await setUpDesigns()).toMatch(/Warning: .* had kata 0\.0\.1.* do not hand it out/);
+    setVersion("");
+    expect(await setUpDesigns()).toContain("had kata 0.8.0 or earlier");
   });
 
   test("Gradescope's has scripts that can be run, and the full pack", async () => {

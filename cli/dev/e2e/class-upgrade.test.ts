@@ -27,17 +27,20 @@ test("an unchanged sheet keeps its grade, and the change is listed until --regra
   expect(stdout).toContain(
     `bob, designs/url-shortener: 77 (passed) would become ${kept.afterRegrade.points} (failed)`,
   );
+  expect(stdout.replaceAll(/\s+/g, " ")).toContain("This class began with kata 0.8.0 or earlier");
+  expect(kept).not.toHaveProperty("kataVersion");
   const regraded = await gradeBob("--regrade");
   expect(regraded).toMatchObject(kept.afterRegrade);
   expect(regraded).not.toHaveProperty("afterRegrade");
+  expect(regraded).toHaveProperty("kataVersion");
   expect(await gradeBob()).toEqual(regraded);
+  expect((await home.kata(...GRADE, "--out", "../results")).stdout).not.toContain("--regrade");
 });
 
 test("other terms or an edit of the sheet give a new grade at once", async () => {
   const { home, gradeBob } = upgradedClass();
   expect(await gradeBob("--set", "newUrls=200M/month")).toMatchObject(REGRADED);
-  expect(await gradeBob("--edition", "3")).toMatchObject(REGRADED);
-  expect(await gradeBob("--edition", "2")).toMatchObject(KEPT);
+  expect(await gradeBob()).toMatchObject(KEPT);
   appendFileSync(join(home.dir, "submissions/bob.md"), "\nA note.\n");
   expect(await gradeBob()).toMatchObject(REGRADED);
 });

@@ -134,7 +134,7 @@ describe("a class", () => {
       [...lines, '"Lovelace, Ada",2026-12-20T00:00Z,2026-12-21T00:00Z'].join("\n"),
     );
     const rules = ["--roster", "roster.csv", "--due", "2026-12-18T23:59Z", "--late-penalty", "10"];
-    const formats = ["--format", "gradescope,github-classroom"];
+    const formats = ["--format", "gradescope"];
     const { stdout } = await place.kata(["class", "report", "results", ...rules, ...formats]);
     expect(stdout).toContain("Not on the roster");
     expect(row("dee")).toMatchObject({
@@ -158,13 +158,6 @@ describe("a class", () => {
         { score: 0, max_score: 14, status: "failed", output: expect.stringContaining('add("")') },
         { name: "tally: budgets", score: 0, max_score: 30 },
       ],
-    });
-    expect(
-      JSON.parse(place.read("results/github-classroom/results/dee/result.json")),
-    ).toMatchObject({
-      status: "fail",
-      max_score: 100,
-      tests: [{ name: "tally", status: "fail", score: 45 }],
     });
   });
 

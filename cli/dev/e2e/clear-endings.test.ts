@@ -22,7 +22,7 @@ test.each([
   ["lru-cache", "Date.now();", "this kata has no clock"],
   ["token-bucket", "Date.now();", "the injected clock"],
   ["raft-election", "Math.random();", "use ctx.random()"],
-  ["lru-cache", utf16, "save the file as UTF-8"],
+  ["lru-cache", Buffer.from("\n// café", "latin1"), "a.ts:2:1 this encoding"],
   ["lru-cache", Buffer.from(utf16.subarray(2)).swap16(), "save the file as UTF-8"],
 ])("what cannot be graded is told what to do (%#)", async (slug, source, advice) => {
   const { dir } = new TallyFolder();
@@ -31,6 +31,12 @@ test.each([
   expect(code).toBe(3);
   expect(stdout.replace(/\s+/g, " ")).toContain(advice);
   expect(stdout).not.toMatch(/@types\/node|injected\s+random/);
+});
+
+test("an attempt in UTF-16 with a byte order mark is graded", async () => {
+  const folder = TallyFolder.withoutBudgets();
+  writeFileSync(join(folder.attempt(""), "tally.ts"), utf16);
+  expect((await folder.kata(["grade", "tally"])).code).toBe(0);
 });
 
 test("an endless loop names its input and step, and its replay is that one run", async () => {
@@ -47,7 +53,7 @@ test("an endless loop names its input and step, and its replay is that one run",
 
 test("a token knows whether pins were on, and one from an earlier spec still finds the bug", async () => {
   const { dir } = new TallyFolder();
-  await runCli(dir, ["mistake", "lru-cache", "one-early", "--out", "a.ts"]);
+  await runCli(dir, ["author", "mistake", "lru-cache", "one-early", "--out", "a.ts"]);
   const grade = (...args: string[]) =>
     runCli(dir, ["grade", "lru-cache", "--file", "a.ts", "--json", ...args]);
   const first = async (...args: string[]) =>

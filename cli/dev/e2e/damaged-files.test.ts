@@ -51,12 +51,12 @@ describe("damaged state", () => {
     for (const text of ["garbage", JSON.stringify(repair)]) {
       user.write(".kata/repairs/tally.json", text);
       for (const args of [[], ["--done"]]) {
-        expect(await user.kata("repair", "tally", ...args)).toMatch(
+        expect(await user.kata("practice", "repair", "tally", ...args)).toMatch(
           /tally\.json cannot be read: .*\n.*kata practice repair tally --seed 1\n$/,
         );
       }
     }
-    await user.kata("repair", "tally", "--seed", "1", "--bugs", "1", "--give-up");
+    await user.kata("practice", "repair", "tally", "--seed", "1", "--bugs", "1", "--give-up");
     expect(user.read("repairs/tally.1/tally.ts")).toBe("mine");
     expect(JSON.parse(user.read(".kata/repairs/tally.json"))).toMatchObject({ seed: 1 });
   });
@@ -76,7 +76,7 @@ describe("damaged state", () => {
 
   test("an interview log without its setup is named", async () => {
     user.write("one/session.jsonl", '{"kind":"started","at":0}\n');
-    expect(await user.kata("interview", "--resume", "one")).toContain("not an interview log");
+    expect(await user.kata("mock", "--resume", "one")).toContain("not an interview log");
   });
 });
 
@@ -84,10 +84,10 @@ describe("writing", () => {
   test.each([
     ["out.html", ["status", "--html", "out.html"]],
     ["out.ics", ["plan", "--ics", "out.ics"]],
-    ["kata-anki.txt", ["cards", "--export", "anki"]],
+    ["kata-anki.txt", ["practice", "cards", "--export", "anki"]],
     ["worksheets/twitter.md", ["worksheet", "twitter"]],
     ["worksheets/systems/mine.json", ["worksheet", "new", "mine"]],
-    ["attempts/round-robin/hunt.ts", ["hunt", "round-robin"]],
+    ["attempts/round-robin/hunt.ts", ["practice", "hunt", "round-robin"]],
     ["attempts/tsconfig.json", ["start", "round-robin"]],
     [".vscode/launch.json", ["start", "round-robin", "--vscode"]],
   ])("an empty %s counts as absent", async (file, args) => {
@@ -98,7 +98,8 @@ describe("writing", () => {
 
   test("the advice fits the cause", async () => {
     user.write("notes.txt", "mine");
-    const exportTo = (out: string) => user.kata("cards", "--export", "anki", "--out", out);
+    const exportTo = (out: string) =>
+      user.kata("practice", "cards", "--export", "anki", "--out", out);
     expect(await exportTo("notes.txt")).toContain("Try again with another name");
     expect(await exportTo("no/deck.txt")).toContain("Try again after you create the folder.");
     expect(user.read("notes.txt")).toBe("mine");
@@ -129,7 +130,9 @@ describe("writing", () => {
     user.root = user.dir;
     user.write("katas/README.md", "");
     user.write("spec", "in the way");
-    expect(await user.kata("new", "mine", "--chapter", "toys")).toContain("cannot be written");
+    expect(await user.kata("author", "new", "mine", "--chapter", "toys")).toContain(
+      "cannot be written",
+    );
     expect(readdirSync(join(user.dir, "katas"))).toEqual(["README.md"]);
     expect(existsSync(join(user.dir, "solutions"))).toBe(false);
   });
@@ -140,6 +143,6 @@ test("an attempt too large for a string is never read", async () => {
   user.write(file, "");
   truncateSync(join(user.dir, file), 600e6);
   expect(await user.kata("start", "round-robin")).toContain("You already have an attempt");
-  expect(await user.kata("mistake", "round-robin", file)).toContain("larger than 500 KB");
+  expect(await user.kata("author", "mistake", "round-robin", file)).toContain("larger than 500 KB");
   user.write(file, "");
 });

@@ -67,7 +67,7 @@ test("--test runs one test of one's own", async () => {
 test("a cluster runs its shrunk scenario once, and pauses before each event", async () => {
   const folder = TallyFolder.withoutBudgets();
   const file = join(folder.dir, "apart.ts");
-  await folder.kata(["mistake", "whisper", "emit-apart", "--out", file]);
+  await folder.kata(["author", "mistake", "whisper", "emit-apart", "--out", file]);
   writeFileSync(
     file,
     readFileSync(file, "utf8").replace(

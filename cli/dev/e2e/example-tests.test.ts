@@ -5,7 +5,15 @@ import { EXAMPLE, PackFolder } from "./pack-folder.ts";
 const TESTS = `katas/${EXAMPLE}/examples.test.ts`;
 
 async function findings(place: PackFolder) {
-  const { stdout } = await place.kata(["--pack", "../acme", "verify", "acme", "--quick", "--json"]);
+  const { stdout } = await place.kata([
+    "--pack",
+    "../acme",
+    "author",
+    "verify",
+    "acme",
+    "--quick",
+    "--json",
+  ]);
   return (JSON.parse(stdout) as { results: Verification[] }).results[0]?.findings;
 }
 
@@ -23,9 +31,9 @@ test("every right answer must pass the example tests, and the stub none", async 
 test.each([
   ["throw new Error('oops');", "examples", /do not finish: oops/],
   ["for (const n of '1234') test(n, () => new HighWaterMark().value());", "examples", /is 7/],
-  ['import { vi } from "vitest";', "reach", /vitest/],
-  ['import * as all from "vitest";', "reach", /vitest/],
-  ['import "node:fs";', "reach", /node:fs/],
+  ['import { vi } from "vitest";', "forbidden-apis", /vitest/],
+  ['import * as all from "vitest";', "forbidden-apis", /vitest/],
+  ['import "node:fs";', "forbidden-apis", /node:fs/],
 ])("example tests with %s are refused", async (code, check, message) => {
   const place = await PackFolder.create("acme");
   place.edit(TESTS, 'test("starts', `${code}\ntest("starts`);

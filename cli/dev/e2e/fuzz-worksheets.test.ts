@@ -1,7 +1,6 @@
 import fc from "fast-check";
 import { expect, test } from "vitest";
 import { matrixRows, RUNS_ALL_ROWS } from "../../../graders/fixtures/matrix.ts";
-import { format2System, keywordSystem } from "../../../graders/compat/frozen-systems.ts";
 import { PACKAGE_ROOT } from "../../../graders/files/package-root.ts";
 import { findSystems } from "../../../graders/designs/task/find-systems.ts";
 import { loadSystem } from "../../../graders/designs/authoring/open/load-system.ts";
@@ -12,6 +11,7 @@ import { gradeWorksheet } from "../../../graders/worksheets/grade-worksheet.ts";
 import type { Score } from "../../../graders/designs/review/points/worksheet-report.ts";
 import { renderMarkdown } from "../../../graders/worksheets/render-markdown.ts";
 import { worksheetText } from "../../ui/worksheet/worksheet-text.ts";
+import { migrateSheet } from "../../../graders/worksheets/migrate-sheet.ts";
 
 const IS_LONG_RUN = process.env["KATA_FUZZ_LONG"] === "1";
 const SUITE_RUNS = RUNS_ALL_ROWS ? 225 : 75;
@@ -36,10 +36,7 @@ function spentMs(since: NodeJS.CpuUsage): number {
 const SLUGS = IS_LONG_RUN
   ? [...findSystems(PACKAGE_ROOT).keys()]
   : ["twitter", "payments", "whatsapp"];
-/** Each design problem in all its formats: with typed steps, with steps in English, and with one diagram. */
-const SYSTEMS = SLUGS.flatMap((slug) =>
-  [loadSystem(PACKAGE_ROOT, slug), format2System(slug) ?? [], keywordSystem(slug) ?? []].flat(),
-);
+const SYSTEMS = SLUGS.map((slug) => loadSystem(PACKAGE_ROOT, slug));
 const TEXTS = SYSTEMS.flatMap((system) =>
   (["answers", "candidate"] as const).map((audience) => {
     const variant = createVariant(system);
@@ -167,29 +164,19 @@ test(`${RUNS} mutated worksheets: a report each`, { timeout: 60_000 + RUNS * 200
     fc.property(worksheet, ({ system, text }) => {
       const start = process.cpuUsage();
       const sheet = parseWorksheet(text);
-      const report = gradeWorksheet(system, sheet, { hints: true, threshold: 60 });
+      const report = gradeWorksheet(system, sheet, { threshold: 60 });
       const shown = worksheetText(report, "w.md", { columns: 80, color: false });
       expect(spentMs(start)).toBeLessThan(TIMEOUT_MS);
 
-      const { computed, matched, estimates, diagram, api, dataModel, hints } = report;
-      for (const score of [
-        report.total,
-        computed,
-        matched,
-        estimates,
-        diagram,
-        api,
-        dataModel,
-        hints,
-      ]) {
+      const { estimates, diagram, api, dataModel } = report;
+      for (const score of [report.total, estimates, diagram, api, dataModel]) {
         expectWithin(score);
       }
       const lines = text.split(/\r\n|\r|\n/).length;
       const notes: (readonly { readonly line: number }[])[] = [
         report.problems,
         report.remarks,
-        diagram.unreadable,
-        report.design?.problems ?? [],
+        report.design.problems,
       ];
       for (const { line } of notes.flat()) expect(line >= 1 && line <= lines).toBe(true);
       // oxlint-disable-next-line no-control-regex -- what must not reach a terminal
@@ -205,8 +192,7 @@ test(`${RUNS} mutated worksheets: a report each`, { timeout: 60_000 + RUNS * 200
   );
 });
 
-function expectWithin(score: Score | null): void {
-  if (score === null) return;
+function expectWithin(score: Score): void {
   expect(score.points >= 0 && score.points <= score.of).toBe(true);
 }
 
@@ -256,17 +242,16 @@ test.each(
     ? [...SLOW_PIECES, ...ELSEWHERE]
     : matrixRows({ always: SLOW_PIECES, others: ELSEWHERE }),
 )("a megabyte of %j in %s ends soon", (text, place) => {
-  const system = keywordSystem("twitter")!;
+  const system = loadSystem(PACKAGE_ROOT, "twitter");
   const body = text.repeat(Math.floor(990_000 / text.length));
   const front = "---\nkata-worksheet: 1\nsystem: twitter\nversion: 1\n---\n";
   const sheet = place === "outside" ? body : `<!-- slot: ${place} -->\n\n\`\`\`text\n${body}\n`;
   const start = process.cpuUsage();
-  const report = gradeWorksheet(system, parseWorksheet(front + sheet), {
-    hints: true,
+  const report = gradeWorksheet(system, parseWorksheet(migrateSheet(front + sheet)), {
     threshold: 60,
   });
   expect(spentMs(start)).toBeLessThan(TIMEOUT_MS);
-  expectWithin(report.computed);
+  expectWithin(report.total);
 });
 
 test.each([
@@ -276,12 +261,10 @@ test.each([
   ["Questions", "- [x] a.\n"],
 ])("a megabyte under %j of %j ends soon", (heading, text) => {
   const system = loadSystem(PACKAGE_ROOT, "twitter");
-  for (const format of [2, 3]) {
-    const front = `---\nkata-worksheet: ${format}\nsystem: twitter\nversion: ${system.version}\n---\n`;
-    const sheet = `${front}## ${heading}\n${text.repeat(Math.floor(990_000 / text.length))}`;
-    const start = process.cpuUsage();
-    const report = gradeWorksheet(system, parseWorksheet(sheet), { hints: true, threshold: 60 });
-    expect(spentMs(start)).toBeLessThan(TIMEOUT_MS);
-    expect(report.reached).toBe(false);
-  }
+  const front = `---\nkata-worksheet: 3\nsystem: twitter\n---\n`;
+  const sheet = `${front}## ${heading}\n${text.repeat(Math.floor(990_000 / text.length))}`;
+  const start = process.cpuUsage();
+  const report = gradeWorksheet(system, parseWorksheet(sheet), { threshold: 60 });
+  expect(spentMs(start)).toBeLessThan(TIMEOUT_MS);
+  expect(report.reached).toBe(false);
 });

@@ -17,7 +17,6 @@ import { testWorkspace } from "./test-workspace.ts";
 
 const SHEET = "worksheets/url-shortener.md";
 const OURS = answerSheet();
-const TICKED = answerSheet({}, 3);
 /** Fifteen more machines of $250 each. */
 const DEARER = OURS.replace("| service | 25 |", "| service | 40 |");
 const OVERLOADED = OURS.replace("| service | 25 |", "| service | 1 |");
@@ -39,20 +38,20 @@ const upload = (name: string, content: string | Buffer) => ({
   base64: Buffer.from(content).toString("base64"),
 });
 
-test("a share carries only the chosen designs, in two files for a folder and in one to send", async () => {
+test("a share carries only the chosen designs", async () => {
   const own = folderWith({ [SHEET]: OURS, "worksheets/friend.md": DEARER });
   expect((await kata(own, "group share --as ada --to group")).stdout).toContain(
     "These designs are not in it: url-shortener.",
   );
-  const details = join(own, "group/ada.kata-details.json");
-  expect(readFileSync(details, "utf8")).not.toContain("url-shortener");
+  const file = join(own, "group/ada.kata.json");
+  expect(readFileSync(file, "utf8")).not.toContain("url-shortener");
   expect(await kata(own, "group share --to group --with-designs twitter")).toMatchObject({
     code: 2,
     stderr: expect.stringContaining("drawn so far: url-shortener"),
   });
   await kata(own, "group share --to group --with-designs");
   const designs = [{ system: "url-shortener", sheet: OURS }];
-  expect(JSON.parse(readFileSync(details, "utf8"))).toMatchObject({ designs });
+  expect(JSON.parse(readFileSync(file, "utf8"))).toMatchObject({ details: { designs } });
 
   await kata(own, "group share --with-designs url-shortener");
   expect(readdirSync(own).filter((name) => name.endsWith(".json"))).toEqual(["ada.kata.json"]);
@@ -65,15 +64,13 @@ test("a share carries only the chosen designs, in two files for a folder and in 
 test("sharing says when it creates the folder", async () => {
   const own = folderWith({ [SHEET]: OURS, "group/README.md": "" });
   const first = await kata(own, "group share --as ada --to group --with-designs");
-  expect(first.stdout).toContain("ada.kata-details.json");
+  expect(first.stdout).toContain("ada.kata.json");
   expect(first.stdout).not.toContain("new folder");
   expect((await kata(own, "group share --to gruop --with-designs")).stdout).toContain("new folder");
   expect(JSON.parse(readFileSync(join(own, ".kata/group.json"), "utf8")).folder).toBe(
     join(own, "group"),
   );
-  expect((await kata(own, "group compare group/ada.kata-details.json")).stdout).toContain(
-    "passes 100",
-  );
+  expect((await kata(own, "group compare group/ada.kata.json")).stdout).toContain("passes 100");
   expect((await kata(own, "group compare grup")).stderr).toContain("grup, which does not exist");
 });
 
@@ -81,7 +78,7 @@ test("sharing again keeps the designs of the last share, adds none, and can with
   const twitter = OURS.replace("system: url-shortener", "system: twitter");
   const own = folderWith({ [SHEET]: OURS, "worksheets/twitter.md": twitter });
   const sheetsOf = (path: string): string[] =>
-    (JSON.parse(readFileSync(join(own, `${path}.kata-details.json`), "utf8")).designs ?? []).map(
+    (JSON.parse(readFileSync(join(own, `${path}.kata.json`), "utf8")).details.designs ?? []).map(
       (it: { sheet: string }) => it.sheet,
     );
   await kata(own, "group share --as ada --to group --with-designs url-shortener");
@@ -233,9 +230,7 @@ test("the app and the terminal show one group: the user's own work, the folder a
   expect((await group.overview()).comparison.members).toEqual(["Ada (you)", "bob"]);
   await group.shareToFolder({ ...choice, name: "Heron", withheld: ["url-shortener"] });
   expect(existsSync(join(folder, "ada.kata.json"))).toBe(false);
-  expect(readFileSync(join(folder, "heron.kata-details.json"), "utf8")).not.toContain(
-    "url-shortener",
-  );
+  expect(readFileSync(join(folder, "heron.kata.json"), "utf8")).not.toContain("url-shortener");
 });
 
 test("a system counts as tried once the viewer has drawn it", async () => {
@@ -254,41 +249,14 @@ test("a system counts as tried once the viewer has drawn it", async () => {
   });
 });
 
-test("a group keeps its edition until it is changed, and an early folder keeps the second", async () => {
-  // Only edition 3 fails a timeout that is too short.
-  const impatient = TICKED.replace("mode=insert]", "mode=insert, timeout=1ms]");
+test("the edition in an older group's rules.json or in a worksheet is ignored", async () => {
+  // Edition 2 passed a timeout that is too short.
+  const impatient = answerSheet({}).replace("mode=insert]", "mode=insert, timeout=1ms]");
   const own = folderWith({
-    "early/README.md": "kata group compare <this folder>",
-    "early/ada.kata.json": shareText("ada", impatient),
-    "new/ada.kata.json": shareText("ada", impatient),
-    "old.kata.json": shareText("bob", TICKED.replace(/^edition: .*/m, "edition: 2")),
+    "group/rules.json": '{"schemaVersion":1,"edition":2}',
+    "group/ada.kata.json": shareText("ada", impatient.replace(/^system:/m, "edition: 2\nsystem:")),
   });
-  const ranked = async (files: string) => {
-    const [design] = JSON.parse((await kata(own, `group compare ${files} --json`)).stdout).designs;
-    return [design.edition, design.standings.at(-1).passes];
-  };
-  expect(await ranked("early")).toEqual([2, true]);
-  expect(await ranked("early/ada.kata.json")).toEqual([2, true]);
-  await kata(own, "group init early");
-  expect(await ranked("early")).toEqual([2, true]);
-  await kata(own, "group init early --edition 3");
-  expect(await ranked("early")).toEqual([3, false]);
-
-  expect(await ranked("new")).toEqual([3, false]);
-  expect(await ranked("new old.kata.json")).toEqual([2, true]);
-  await kata(own, "group init new");
-  expect(await ranked("new old.kata.json")).toEqual([3, false]);
-});
-
-test("in edition 3, surviving on kata's sizes earns no place", async () => {
-  const unsized = TICKED.replace("| URL store | kv |  | 2 | 3 |", "| URL store | kv | | | |");
-  const own = folderWith({
-    "group/ada.kata.json": shareText("ada", unsized),
-    "group/bob.kata.json": shareText("bob", TICKED.replace("| service | 25 |", "| service | 40 |")),
-  });
-  const { designs } = JSON.parse((await kata(own, "group compare group --json")).stdout);
-  expect(designs[0].standings).toMatchObject([
-    { member: "bob", place: 1, points: 100 },
-    { member: "ada", place: 2, points: 100, notes: [expect.stringContaining("URL store")] },
-  ]);
+  const { stdout, stderr } = await kata(own, "group compare group --json");
+  expect(JSON.parse(stdout).designs[0].standings).toMatchObject([{ passes: false }]);
+  expect(stderr).not.toContain("rules.json");
 });

@@ -1,4 +1,4 @@
-import { readFileSync } from "node:fs";
+import { existsSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, test } from "vitest";
 import { answerSheet } from "../../../graders/fixtures/answer-sheet.ts";
@@ -58,12 +58,16 @@ test("a zip neither stops the ranking with its many shares, nor loses one withou
   expect(stderr).toContain("Left out Cy.zip in group.zip");
 });
 
-test("without --to, two files that earlier releases can read stay two", async () => {
+test("a share in two files is read, and sharing again replaces both with one", async () => {
   const own = folderWith({ "worksheets/url-shortener.md": answerSheet() });
-  await runCli(own, ["group", "share", "--as", "ada", "--to", "."]);
-  const { stdout } = await runCli(own, ["group", "share", "--with-designs"]);
-  expect(stdout).toContain("Send both files");
-  const read = (name: string) => JSON.parse(readFileSync(join(own, name), "utf8"));
-  expect(read("ada.kata.json").schemaVersion).toBe(1);
-  expect(read("ada.kata-details.json").designs).toHaveLength(1);
+  await runCli(own, ["group", "share", "--as", "ada", "--to", "group", "--with-designs"]);
+  const [file, second] = ["kata", "kata-details"].map((it) => join(own, `group/ada.${it}.json`));
+  const { details, ...main } = JSON.parse(readFileSync(file!, "utf8"));
+  writeFileSync(file!, JSON.stringify({ ...main, schemaVersion: 1 }));
+  writeFileSync(second!, JSON.stringify(details));
+  expect((await runCli(own, ["group", "compare", second!])).stdout).toContain("passes 100");
+
+  await runCli(own, ["group", "share", "--to", "group"]);
+  expect(existsSync(second!)).toBe(false);
+  expect(JSON.parse(readFileSync(file!, "utf8")).details.designs).toEqual(details.designs);
 });

@@ -52,15 +52,13 @@ describe("the Group page", IN_BROWSER, () => {
       answerSheet().replace("| service | 25 |", "| service | 40 |"),
     );
     await ada.kata(["group", "share", "--as", HOSTILE_NAME, "--to", mail, "--with-designs"]);
-    const adasFiles = ["kata", "kata-details"].map((it) =>
-      join(mail, `img-src-x-onerror-alert-1.${it}.json`),
-    );
+    const adasFile = join(mail, "img-src-x-onerror-alert-1.kata.json");
 
     const { tab } = await visitSite(page, withoutOfflineCopy(await copyOfSite("toys")));
     await tab.grade("tally", SOUND);
     await tab.write(SHEET, answerSheet());
     await page.getByRole("link", { name: "Group" }).click();
-    await page.locator("input[type=file]").setInputFiles(adasFiles);
+    await page.locator("input[type=file]").setInputFiles(adasFile);
     await expect
       .poll(() => rowsOf(page, "kata tally"))
       .toEqual([

@@ -16,7 +16,7 @@ test("a regrade exposes a forged share, and its results stay for later compariso
   ] as const) {
     const own = new TallyFolder("tally", root);
     await own.graded(source);
-    await own.kata(["share", "--as", name, "--to", group, ...options]);
+    await own.kata(["group", "share", "--as", name, "--to", group, ...options]);
   }
   const read = (name: string) => JSON.parse(readFileSync(join(group, `${name}.kata.json`), "utf8"));
   const write = (name: string, share: object) =>
@@ -32,7 +32,7 @@ test("a regrade exposes a forged share, and its results stay for later compariso
 
   const folder = new TallyFolder("tally", root);
   const env = { XDG_STATE_HOME: awkwardFolder() };
-  const again = await folder.kata(["compare", group, "--regrade", "--json"], env);
+  const again = await folder.kata(["group", "compare", group, "--regrade", "--json"], env);
   expect(again.code).toBe(1);
   const { regraded } = JSON.parse(again.stdout) as {
     regraded: { member: string; points: number; differs?: string }[];
@@ -50,6 +50,6 @@ test("a regrade exposes a forged share, and its results stay for later compariso
   expect(byName.get("Ada")?.differs).toBeUndefined();
   expect(byName.get("mallory <b>[31m")?.differs).toMatch(/points here \(rejected\)/);
 
-  const later = await folder.kata(["compare", group, "--json"], env);
+  const later = await folder.kata(["group", "compare", group, "--json"], env);
   expect([later.code, JSON.parse(later.stdout)]).toEqual([0, JSON.parse(again.stdout)]);
 });

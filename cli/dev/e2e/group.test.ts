@@ -26,7 +26,7 @@ async function member(group: string, as: string, source: string, ...args: string
   const own = TallyFolder.withoutBudgets();
   await own.kata(["start", "tally"]);
   await own.graded(source);
-  const run = await own.kata(["share", "--as", as, "--to", group, ...args]);
+  const run = await own.kata(["group", "share", "--as", as, "--to", group, ...args]);
   expect(run.code).toBe(0);
 }
 
@@ -45,21 +45,21 @@ test("a group of five, one file damaged and one forged", async () => {
   expect(shareFile(group, "ada-l").grades[0]).toMatchObject({ points: 100, hints: 0, minutes: 0 });
   expect(shareFile(group, "cmd").grades[0]).not.toHaveProperty("source");
 
-  const { code, stdout, stderr } = await folder.kata(["compare", group]);
+  const { code, stdout, stderr } = await folder.kata(["group", "compare", group]);
   expect(code).toBe(0);
   expect(stderr).toContain("eve.kata.json: it is not JSON");
   expect(stdout).toMatch(/^4 members$/m);
   expect(stdout).toContain("mallory <b>[31m, tally: claims 100 points, but its");
   expect(stdout).not.toContain("\u001B");
 
-  const detail = await folder.kata(["compare", group, "--kata", "tally"]);
+  const detail = await folder.kata(["group", "compare", group, "--kata", "tally"]);
   expect(detail.stdout).toMatch(/^counts +35\.0 +/m);
 
-  const csv = await folder.kata(["compare", group, "--csv"]);
+  const csv = await folder.kata(["group", "compare", group, "--csv"]);
   expect(csv.stdout.split("\r\n")[0]).toContain("kata,specHash,compared,place,member");
   expect(csv.stdout).toContain(`,"'=cmd()",`);
 
-  const page = await folder.kata(["compare", group, "--html", "board.html"]);
+  const page = await folder.kata(["group", "compare", group, "--html", "board.html"]);
   expect(page.code).toBe(0);
   const html = readFileSync(join(folder.dir, "board.html"), "utf8");
   expect(html).toContain("mallory &lt;b&gt;");
@@ -68,10 +68,10 @@ test("a group of five, one file damaged and one forged", async () => {
 
 test("sharing again renews the file; another's file, or one that is none, is kept", async () => {
   await folder.graded(SOUND);
-  expect((await folder.kata(["share", "--as", "ada"])).code).toBe(0);
-  expect((await folder.kata(["share", "--as", "ada"])).code).toBe(0);
+  expect((await folder.kata(["group", "share", "--as", "ada"])).code).toBe(0);
+  expect((await folder.kata(["group", "share", "--as", "ada"])).code).toBe(0);
   writeFileSync(join(folder.dir, "bob.kata.json"), "mine");
-  const taken = await folder.kata(["share", "--as", "bob"]);
+  const taken = await folder.kata(["group", "share", "--as", "bob"]);
   expect(taken.code).toBe(2);
   expect(taken.stderr).toContain("bob.kata.json is not a file that kata group share wrote");
   expect(readFileSync(join(folder.dir, "bob.kata.json"), "utf8")).toBe("mine");
@@ -84,13 +84,15 @@ test("a part of a grade is nothing to share, a name needs a letter, an empty fol
   mkdirSync(join(folder.dir, ".kata"));
   const trial = gradedLine("tally", "passed", 100, { runs: 1 });
   writeFileSync(join(folder.dir, ".kata/history.ndjson"), trial);
-  const nothing = await folder.kata(["share", "--as", "ada"]);
+  const nothing = await folder.kata(["group", "share", "--as", "ada"]);
   expect(nothing).toMatchObject({ code: 2, stdout: "" });
   expect(nothing.stderr).toContain("There is no full grade to share yet.");
   await folder.graded(SOUND);
-  expect((await folder.kata(["share", "--as", "///"])).stderr).toContain("a letter or digit");
+  expect((await folder.kata(["group", "share", "--as", "///"])).stderr).toContain(
+    "a letter or digit",
+  );
   mkdirSync(join(folder.dir, "empty"));
-  const empty = await folder.kata(["compare", "empty"]);
+  const empty = await folder.kata(["group", "compare", "empty"]);
   expect(empty.code).toBe(2);
   expect(empty.stderr).toContain("kata group share --as");
 });
@@ -99,7 +101,7 @@ test("a workspace replaces only its own file, and remembers its name", async () 
   const group = awkwardFolder();
   await member(group, "heron", WRONG, "--with-source");
   await folder.graded(WRONG);
-  const share = (...args: string[]) => folder.kata(["share", "--to", group, ...args]);
+  const share = (...args: string[]) => folder.kata(["group", "share", "--to", group, ...args]);
   expect((await share()).stderr).toContain("your login name");
   for (const name of ["heron", "HERON"]) {
     expect((await share("--as", name)).stderr).toContain(
@@ -120,7 +122,7 @@ test("a workspace replaces only its own file, and remembers its name", async () 
 
 test.runIf(HAS_TERMINAL)("in a terminal, the first share asks for a name", async () => {
   await folder.graded(WRONG);
-  const cli = new LiveCli(folder.dir, ["share"], {}, "terminal");
+  const cli = new LiveCli(folder.dir, ["group", "share"], {}, "terminal");
   await cli.read(/Which name/);
   cli.type("egret\r");
   await cli.exitCode;

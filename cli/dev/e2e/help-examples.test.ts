@@ -80,7 +80,7 @@ const CASES: Record<string, Case> = {
   "mock --format design --task twitter --level staff": { until: /The problem:/ },
   "worksheet twitter --set dau=100M --set retention=5y": { cwd: "../../empty" },
   "worksheet grade worksheets/twitter.md": SHEET,
-  "worksheet grade twitter --accept api.postTweet=119": SHEET,
+  "worksheet grade twitter --accept api.postTweet=117": SHEET,
   "worksheet incident worksheets/shopping-cart.md": { ...INCIDENT, exit: 0 },
   "worksheet incident shopping-cart spike --times 3 --seconds 60": INCIDENT,
   'worksheet incident shopping-cart stall --policy "retries=3, shed=250ms"': INCIDENT,
@@ -99,7 +99,7 @@ const CASES: Record<string, Case> = {
   "author verify --mutants my-kata": { before: MY_KATA },
 };
 
-const PAGES = pagesOf(COMMANDS.filter(({ replacedBy }) => replacedBy === undefined));
+const PAGES = pagesOf(COMMANDS);
 const EXAMPLES = [...new Set(PAGES.flatMap(({ examples }) => examples.map(commandIn)))];
 /** Slow examples that are skipped here, each with the file that already tests the same command. */
 const RUN_ELSEWHERE: Readonly<Record<string, string>> = {

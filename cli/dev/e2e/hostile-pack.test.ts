@@ -33,7 +33,14 @@ beforeAll(async () => {
   place = await PackFolder.untimed("evil");
   marks = join(dirname(place.pack), "marks");
   mkdirSync(marks);
-  await place.asCollection(["mistake", "high-water-mark", "equal-rises", "--out", CODE[4] ?? ""]);
+  await place.asCollection([
+    "author",
+    "mistake",
+    "high-water-mark",
+    "equal-rises",
+    "--out",
+    CODE[4] ?? "",
+  ]);
   for (const file of CODE) place.write(file, `${attack(file)}${place.read(file)}`);
   for (const file of CONFIGS) place.write(file, `${attack(file)}export default {};\n`);
   place.change("package.json", { main: "vite.config.ts", exports: "./vite.config.ts" });
@@ -55,11 +62,9 @@ const SLUG = "evil/high-water-mark";
 describe("a pack that writes to the disk as soon as it is loaded", () => {
   test("is read and refused before anything of it runs", async () => {
     expect(await place.kata(["pack", "add", "../evil"])).toMatchObject({ code: 0 });
-    for (const command of ["list", "show", "where", "pack"]) {
-      const about = command === "list" || command === "pack" ? [] : [SLUG];
-      expect(await place.kata([command, ...about])).toMatchObject({ code: 0 });
-    }
-    const verified = await place.kata(["verify", SLUG]);
+    for (const args of [["list"], ["show", SLUG], ["author", "where", SLUG], ["pack"]])
+      expect(await place.kata(args)).toMatchObject({ code: 0 });
+    const verified = await place.kata(["author", "verify", SLUG]);
     expect(verified.code).toBe(1);
     expect(verified.stdout).toContain('import "node:fs"');
     const started = await place.kata(["start", SLUG]);
@@ -78,13 +83,13 @@ describe("a pack that writes to the disk as soon as it is loaded", () => {
   });
 
   test("runs behind the walls where nobody reads it first", async () => {
-    const verified = await place.kata(["verify", SLUG], WALLS);
+    const verified = await place.kata(["author", "verify", SLUG], WALLS);
     expect(verified.stdout).toContain("4 properties");
     expect(readdirSync(marks)).toEqual([]);
   });
 
   test("would have left its marks from the worker, and from nowhere else", async () => {
-    await place.kata(["verify", SLUG, "--fresh", "--quick"], NO_WALLS);
+    await place.kata(["author", "verify", SLUG, "--fresh", "--quick"], NO_WALLS);
     const files = [...new Set(readdirSync(marks).map((name) => name.replace(".started", "")))];
     expect(files.toSorted()).toEqual(CODE.map((file) => file.replaceAll("/", "_")).toSorted());
   });
@@ -109,7 +114,7 @@ describe("a pack that reaches for other files", () => {
       other.write("../outside.json", '{ "secret": 1 }');
       other.write(`spec/${EXAMPLE}/x.less`, '@plugin "./x.js";\n');
       other.write(file, `${other.read(file)}${code}`);
-      const run = await other.kata(["--pack", "../other", "verify", "other"], WALLS);
+      const run = await other.kata(["--pack", "../other", "author", "verify", "other"], WALLS);
       expect(run.code).toBe(4);
       expect(run.stderr).toContain("other/high-water-mark is broken");
     },
@@ -123,7 +128,7 @@ describe("a pack that reaches for other files", () => {
 test("a", ({ annotate }: any) => { void annotate("m", { path: "/etc/hostname" }); });
 `;
     other.write(file, `${other.read(file)}${attach}`);
-    await other.kata(["--pack", "../other", "verify", "other", "--quick"], WALLS);
+    await other.kata(["--pack", "../other", "author", "verify", "other", "--quick"], WALLS);
     expect(existsSync(join(PACKAGE_ROOT, ".vitest-attachments"))).toBe(false);
   });
 });

@@ -17,7 +17,7 @@ async function hunt(body: string): Promise<CliRun> {
   const text = `import type * as Subject from "./tally.ts";
 export function hunt({ Tally }: typeof Subject): void { ${body} }`;
   writeFileSync(join(folder.dir, "attempts/tally/hunt.ts"), text);
-  return await folder.kata(["hunt", "tally"]);
+  return await folder.kata(["practice", "hunt", "tally"]);
 }
 
 /** Returns a seed that draws the wrong answer with this name. */
@@ -31,7 +31,7 @@ function seedOf(name: string): number {
 
 test("a hunt is scaffolded, finds its wrong answer, and is scored by its calls", async () => {
   const seed = seedOf("never-counts");
-  const begun = await folder.kata(["hunt", "tally", "--seed", `${seed}`]);
+  const begun = await folder.kata(["practice", "hunt", "tally", "--seed", `${seed}`]);
   expect(begun.code).toBe(0);
   expect(begun.stdout).toMatch(/^Edit: +attempts\/tally\/hunt\.ts$/m);
   expect(begun.stdout).not.toContain("never-counts");
@@ -39,7 +39,7 @@ test("a hunt is scaffolded, finds its wrong answer, and is scored by its calls",
   const scaffold = readFileSync(join(folder.dir, "attempts/tally/hunt.ts"), "utf8");
   expect(scaffold).toContain("export function hunt({ Tally }: typeof Subject): void {");
 
-  const untouched = await folder.kata(["hunt", "tally"]);
+  const untouched = await folder.kata(["practice", "hunt", "tally"]);
   expect(untouched.code).toBe(1);
   expect(untouched.stdout).toContain("did not throw after 0 calls");
 
@@ -52,7 +52,7 @@ test("a hunt is scaffolded, finds its wrong answer, and is scored by its calls",
   expect(found.stdout).toContain("Score 69 of 100");
 
   const t = "const t = new Tally(); ";
-  await folder.kata(["hunt", "tally", "--seed", `${seed}`]);
+  await folder.kata(["practice", "hunt", "tally", "--seed", `${seed}`]);
   const shortest = await hunt(`${t}t.add("a"); if (t.count("a") !== 1) throw new Error("0");`);
   expect(shortest.stdout).toContain("Found with 3 calls: as few as the shortest known.");
   expect(shortest.stdout).toContain("Score 100 of 100");
@@ -61,7 +61,7 @@ test("a hunt is scaffolded, finds its wrong answer, and is scored by its calls",
 });
 
 test("a hunt that throws on what is right, does not run, or looks at the code finds nothing", async () => {
-  await folder.kata(["hunt", "tally", "--seed", "1"]);
+  await folder.kata(["practice", "hunt", "tally", "--seed", "1"]);
   const looks = `const t = new Tally();
     const seen = [Tally, t.add, t.constructor, Object.getPrototypeOf(t).add, new Error().stack].map(String);
     if (seen.join().match(/wrong|solution|Map|words/)) throw new Error(seen.join());`;
@@ -79,21 +79,21 @@ test("a hunt that throws on what is right, does not run, or looks at the code fi
     expect(run.stdout + run.stderr).toContain(told);
   }
   writeFileSync(join(folder.dir, "attempts/tally/hunt.ts"), "export const other = 1;");
-  expect((await folder.kata(["hunt", "tally"])).stderr).toContain(
+  expect((await folder.kata(["practice", "hunt", "tally"])).stderr).toContain(
     "does not export a function called hunt",
   );
   expect(orphans()).toEqual([]);
 });
 
 test("what is revealed is named, and the next hunt is another one", async () => {
-  expect((await folder.kata(["hunt", "tally", "--reveal"])).stderr).toContain(
+  expect((await folder.kata(["practice", "hunt", "tally", "--reveal"])).stderr).toContain(
     "There is no hunt on tally yet.",
   );
-  await folder.kata(["hunt", "tally"]);
-  const revealed = await folder.kata(["hunt", "tally", "--reveal"]);
+  await folder.kata(["practice", "hunt", "tally"]);
+  const revealed = await folder.kata(["practice", "hunt", "tally", "--reveal"]);
   expect(revealed.stdout).toMatch(/^wrong\/[a-z-]+: \S/);
   expect(revealed.stdout).toMatch(/^Caught by: /m);
-  const next = await folder.kata(["hunt", "tally"]);
+  const next = await folder.kata(["practice", "hunt", "tally"]);
   expect(next.stdout).toContain("We picked a solution");
   const { stderr } = await folder.kata(["list"]);
   expect(stderr).toBe("");

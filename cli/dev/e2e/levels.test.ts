@@ -126,7 +126,7 @@ test("verify finds a level that needs a method of a later one", async () => {
   // Removes the other answers, to save time.
   for (const name of ["MISTAKES.md", "alt", "wrong"])
     rmSync(join(root, "solutions/replication/merkle-tree", name), { recursive: true, force: true });
-  const args = ["verify", "merkle-tree", "--quick", "--language", "typescript"];
+  const args = ["author", "verify", "merkle-tree", "--quick", "--language", "typescript"];
   const { stdout } = await runCli(root, args, { KATA_ROOT: root });
   expect(stdout).toContain("level 2 needs more than it shows");
 });

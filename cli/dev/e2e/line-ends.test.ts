@@ -79,11 +79,11 @@ test("a new pack asks Git for LF, and its author can work with CRLF all the same
   expect(folder.read(".gitattributes")).toContain("* text=auto eol=lf\n");
   convertToCrlf(filesUnder(folder.pack));
   const kata = (...args: string[]) => runCli(folder.pack, ["--pack", ".", ...args]);
-  expect(await kata("docs", "--check")).toMatchObject({ code: 0 });
-  expect(await kata("verify", "acme", "--quick")).toMatchObject({ code: 0 });
+  expect(await kata("author", "docs", "--check")).toMatchObject({ code: 0 });
+  expect(await kata("author", "verify", "acme", "--quick")).toMatchObject({ code: 0 });
 
   folder.edit(`katas/${EXAMPLE}/stub.ts`, "export class", "// Changed.\r\nexport class");
-  expect(await kata("docs")).toMatchObject({ code: 0 });
+  expect(await kata("author", "docs")).toMatchObject({ code: 0 });
   expect(folder.read(`katas/${EXAMPLE}/README.md`)).toContain("// Changed.\r\nexport class");
   expect(folder.read(`katas/${EXAMPLE}/README.md`)).not.toMatch(/[^\r]\n/);
 });

@@ -40,7 +40,7 @@ describe("kata", () => {
   test.each([
     [["lst"], "Did you mean list?"],
     [["list", "--jsn"], "Did you mean --json?"],
-    [["where"], "missing required argument"],
+    [["author", "where"], "missing required argument"],
     [["start", SLUG, "more"], "too many arguments"],
     [["grade", "--seed", "1.5"], "an integer"],
     [["grade", "--runs", "0"], "an integer"],

@@ -105,7 +105,7 @@ describe("after an upgrade", () => {
       "changed since you graded: tally (kata grade --outdated)",
     );
 
-    const run = await folder.kata(["regrade"]);
+    const run = await folder.kata(["grade", "--outdated"]);
     expect(run).toMatchObject({ code: 0, stderr: "" });
     expect(run.stdout).toContain("✓ tally: solved, 100 points (as before, a newer version)");
     expect((await folder.kata(["list"])).stdout).not.toContain("older version");
@@ -116,7 +116,7 @@ describe("after an upgrade", () => {
       [true, false],
       [false, true],
     ]);
-    expect((await folder.kata(["regrade"])).stdout).toContain(
+    expect((await folder.kata(["grade", "--outdated"])).stdout).toContain(
       "No attempt here was graded by an older",
     );
     expect(orphans()).toEqual([]);
@@ -124,7 +124,7 @@ describe("after an upgrade", () => {
 
   test("what came out worse is exit 1 and said, and the pass is not taken away", async () => {
     folder.attempt(WRONG);
-    const run = await folder.kata(["regrade", "tally"]);
+    const run = await folder.kata(["grade", "--outdated"]);
     expect(run.code).toBe(1);
     expect(run.stdout).toMatch(/✗ tally: not solved, [\d.]+ points \(before solved, 100 points/);
     expect(run.stdout).toContain("Worse: tally. See why: kata grade tally");
@@ -136,13 +136,13 @@ describe("after an upgrade", () => {
     await folder.kata(["start", "tally", "--again"]);
     folder.attempt(WRONG);
     await folder.kata(["start", "tally", "--again"]);
-    const run = await folder.kata(["regrade", "--json"]);
+    const run = await folder.kata(["grade", "--outdated", "--json"]);
     expect(JSON.parse(run.stdout).regraded).toMatchObject([
       { file: expect.stringContaining("tally.1"), after: { points: 100 }, isWorse: false },
     ]);
     const [tally] = await histories();
     expect(tally?.attempts.map(({ grades }) => grades.length)).toEqual([2, 0, 0]);
-    await folder.kata(["share", "--as", "ada\u001B", "--with-source"]);
+    await folder.kata(["group", "share", "--as", "ada\u001B", "--with-source"]);
     expect(JSON.parse(readFileSync(join(folder.dir, "ada.kata.json"), "utf8"))).toMatchObject({
       as: "ada",
       grades: [{ source: SOUND }, { source: SOUND }],
@@ -155,20 +155,17 @@ describe("after an upgrade", () => {
     writeFileSync(join(folder.dir, "attempts/tally.1/tally.ts"), `${SOUND}// edited`);
     folder.attempt(WRONG);
     const history = folder.history();
-    const run = await folder.kata(["regrade", "tally", "whisper"]);
+    const run = await folder.kata(["grade", "--all"]);
     expect(run.code).toBe(0);
     expect(run.stdout).toContain("tally: not graded: the code that was graded is gone");
     expect(run.stdout).toContain("whisper: not graded: it is still the untouched stub");
     expect(folder.history()).toEqual(history);
   });
 
-  test("an attempt that is not there is reported, and --all includes one that was never graded", async () => {
-    const named = await folder.kata(["regrade", "whisper"]);
-    expect(named.code).toBe(3);
-    expect(named.stderr).toContain("kata start whisper");
+  test("--all includes an attempt that was never graded", async () => {
     await folder.kata(["start", "whisper"]);
     await folder.graded(SOUND);
-    const all = await folder.kata(["regrade", "--all", "--json"]);
+    const all = await folder.kata(["grade", "--all", "--json"]);
     expect(JSON.parse(all.stdout).regraded).toMatchObject([{ kata: "tally" }, { kata: "whisper" }]);
   });
 });

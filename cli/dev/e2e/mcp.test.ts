@@ -1,5 +1,7 @@
-import { spawnSync } from "node:child_process";
+import { spawn, spawnSync } from "node:child_process";
+import { once } from "node:events";
 import { copyFileSync, readdirSync, readFileSync } from "node:fs";
+import { text as readText } from "node:stream/consumers";
 import { describe, expect } from "vitest";
 import { PRESENTATION, SHORTENER_DICTATION } from "../../../graders/fixtures/dictated-shortener.ts";
 import { SHORTENER } from "../../../graders/fixtures/round-sheets.ts";
@@ -8,7 +10,7 @@ import { Assistant } from "./assistant.ts";
 import { HAS_CHROMIUM, test } from "./chromium.ts";
 import { HAS_TERMINAL, LiveCli } from "./live-cli.ts";
 import { openApp } from "./opened-app.ts";
-import { awkwardFolder, runCli } from "./run-cli.ts";
+import { awkwardFolder, MAIN, runCli } from "./run-cli.ts";
 import { seriousFaults } from "./serious-faults.ts";
 import { SOUND, soundButInAdd, TallyFolder, TOYS } from "./tally-folder.ts";
 
@@ -42,6 +44,13 @@ test("the settings in the help start a server whose stdout is only the protocol"
   expect(await runCli(awkwardFolder(), ["mcp", "nowhere"])).toMatchObject({ code: 2, stdout: "" });
 });
 
+test("a message over 10 MiB stops the server, though the client keeps its end open", async () => {
+  const server = spawn(process.execPath, [MAIN, "mcp", awkwardFolder()]);
+  server.stdin.on("error", () => {}).write("x".repeat(11 * 2 ** 20));
+  const [stderr] = await Promise.all([readText(server.stderr), once(server, "exit")]);
+  expect(stderr).toContain("maximum size of 10485760 bytes");
+});
+
 test("a tilde in the settings is the home folder", async () => {
   const home = awkwardFolder();
   const assistant = await Assistant.spawn("~/", { HOME: home, USERPROFILE: home });
@@ -70,7 +79,6 @@ test("a whole round survives a kill, hides its answers, and keeps the opinion ou
     cwd,
     {},
     { versionNegotiation: { mode: { pin: "2026-07-28" } } },
-    "Cline",
   );
   expect(await assistant.call("start_round")).toMatch(
     /resumes[^]*Candidate: That is my answer[^]*insert links[^]*I pull the plug/,

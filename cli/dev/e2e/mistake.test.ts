@@ -14,7 +14,7 @@ beforeEach(async () => {
 const kata = (...args: string[]) => place.asCollection(args);
 const add = (source: string, ...args: string[]) => {
   place.write("stuck.ts", source);
-  return kata("mistake", SLUG, "stuck.ts", "--bug", "Never moves", ...args);
+  return kata("author", "mistake", SLUG, "stuck.ts", "--bug", "Never moves", ...args);
 };
 
 test("a broken copy becomes the shortest entry, and comes back as a module that fails", async () => {
@@ -24,7 +24,7 @@ test("a broken copy becomes the shortest entry, and comes back as a module that 
   expect(place.read(PAGE).replace(before, "")).toMatch(
     /^\n## stuck\n\nNever moves\. Caught by `is-the-highest`.*\n\n```diff solution.ts\n- {4}this.#highest = offset;\n```\n$/,
   );
-  const out = ["mistake", SLUG, "stuck", "--out", "debug/back.ts"];
+  const out = ["author", "mistake", SLUG, "stuck", "--out", "debug/back.ts"];
   expect(await kata(...out)).toMatchObject({ code: 0 });
   const graded = await kata("grade", SLUG, "--file", "debug/back.ts");
   expect(graded.code).toBe(1);
@@ -58,18 +58,18 @@ test("after a rewrite, verify names the hunks, and --rebase carries over what it
     execFileSync("git", args, { cwd: place.pack, stdio: "pipe" });
   }
   place.write(SOLUTION, place.read(SOLUTION).replaceAll("offset", "position"));
-  const refused = await kata("verify", SLUG, "--json");
+  const refused = await kata("author", "verify", SLUG, "--json");
   expect(refused.code).toBe(1);
   expect(refused.stdout).toMatch(/equal-rises: in solution.ts, hunk 1 no longer fits; .* line \d+/);
 
-  const { code, stdout } = await kata("mistake", SLUG, "--rebase", "--json");
+  const { code, stdout } = await kata("author", "mistake", SLUG, "--rebase", "--json");
   expect(code).toBe(1);
   expect(JSON.parse(stdout)).toMatchObject({
     rewritten: expect.arrayContaining([{ id: "equal-rises", base: "solution.ts" }]),
     left: [{ id: "harmless", why: "it is no longer caught by is-the-highest" }],
   });
   place.edit(PAGE, entry, "");
-  expect(await kata("verify", SLUG, "--quick")).toMatchObject({ code: 0 });
+  expect(await kata("author", "verify", SLUG, "--quick")).toMatchObject({ code: 0 });
 });
 
 test.each([
@@ -77,13 +77,13 @@ test.each([
   ["edits-fit", "## keeps-all", "## equal-rises"],
   ["edits-fit", "diff solution.ts", "diff ../../../package.json"],
   ["types", "\n+", "\n+this.missing();\n+"],
-  ["reach", "\n+", "\n+process.exit();\n+"],
+  ["forbidden-apis", "\n+", "\n+process.exit();\n+"],
 ])("%s of a pack points to the entry: %j as %j", async (check, from, to) => {
   place.edit(PAGE, from, to);
-  const { stdout } = await place.kata(["--pack", "../acme", "verify", "acme", "--json"]);
+  const { stdout } = await place.kata(["--pack", "../acme", "author", "verify", "acme", "--json"]);
   const [{ findings, properties }] = JSON.parse(stdout).results;
   // The reference still runs, since a broken mistake does not affect students. Only forbidden code stops all runs.
-  expect(properties.length > 0).toBe(check !== "reach");
+  expect(properties.length > 0).toBe(check !== "forbidden-apis");
   expect(findings).toMatchObject([{ check, file: join(place.pack, PAGE) }]);
   expect(place.read(PAGE).split("\n")[findings[0].line - 1]).toMatch(/^## /);
 });
@@ -93,7 +93,7 @@ test("a module that only costs too much can be a base, if it holds every propert
   const code = place.read(SOLUTION).replace("../", "../../").replace("return true", "return false");
   place.write(costly, `/**\n * @bug Is slow.\n * @killedBy budget:advance\n */\n${code}`);
   place.edit(PAGE, "diff solution.ts", "diff wrong/costly.ts");
-  const { stdout } = await kata("verify", SLUG, "--quick", "--json");
+  const { stdout } = await kata("author", "verify", SLUG, "--quick", "--json");
   const [{ findings }] = JSON.parse(stdout).results;
   expect(findings[0]).toMatchObject({ check: "alternatives-pass", about: "wrong/costly" });
 });

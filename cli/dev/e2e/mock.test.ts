@@ -35,9 +35,9 @@ test("the clock never cuts off; the report, the history and a group say how long
   const group = join(awkwardFolder(), "group");
   const faster = new Candidate();
   await holdRound(faster, 20);
-  await user.kata("share", "--as", "Ada", "--to", group);
-  await faster.kata("share", "--as", "Bob", "--to", group);
-  expect(await user.kata("compare", group)).toMatch(
+  await user.kata("group", "share", "--as", "Ada", "--to", group);
+  await faster.kata("group", "share", "--as", "Bob", "--to", group);
+  expect(await user.kata("group", "compare", group)).toMatch(
     /Mock coding interview: tally\n.*\n.*\n *1 +Bob +100 +0 +20 of 45\n *2 +Ada +100 +0 +52 of 45/,
   );
 });

@@ -19,7 +19,7 @@ class Collection {
   }
 
   async mutants(slug: string): Promise<Result> {
-    const { stdout } = await this.kata("verify", "--mutants", slug, "--json");
+    const { stdout } = await this.kata("author", "verify", "--mutants", slug, "--json");
     const { results } = JSON.parse(stdout) as { results: Result[] };
     return results[0]!;
   }
@@ -74,6 +74,7 @@ test("a spec with teeth notices every mutant, what is known costs nothing, and a
     expect.stringContaining(`is noticed by ${killed?.by}`),
   ]);
   const refused = await toys.kata(
+    "author",
     "verify",
     "tally",
     "--equivalent",
@@ -87,7 +88,7 @@ test("a spec with teeth notices every mutant, what is known costs nothing, and a
 
 test("a survivor is shown as a diff, recorded when it was reviewed, and found when it is stale", async () => {
   const toys = new Collection();
-  const told = await toys.kata("verify", "--mutants", "toothless");
+  const told = await toys.kata("author", "verify", "--mutants", "toothless");
   expect(told.code).toBe(1);
   expect(told.stdout).toContain("solutions/toys/toothless/solution.ts:7");
   expect(told.stdout).toContain(`    - ${GUARD}\n    + ${WITHOUT_GUARD}\n`);
@@ -96,7 +97,7 @@ test("a survivor is shown as a diff, recorded when it was reviewed, and found wh
 
   const [, id = ""] = /^ {2}([0-9a-f]{10}) {2}/m.exec(told.stdout) ?? [];
   const reason = "Nobody adds the empty word in this toy.";
-  const review = ["verify", "toothless", "--equivalent", id, "--reason"];
+  const review = ["author", "verify", "toothless", "--equivalent", id, "--reason"];
   expect((await toys.kata(...review, "no")).code).toBe(2);
   expect(await toys.kata(...review, reason)).toMatchObject({ code: 0, stderr: "" });
   expect(JSON.parse(toys.manifest("toothless"))).toMatchObject({
@@ -143,11 +144,17 @@ test("a reference that breaks its own spec is told so, and no mutant is judged b
 
 test("half a review, or one of two katas, is a usage error", async () => {
   const toys = new Collection();
-  const lone = await toys.kata("verify", "tally", "--reason", "It is just so, believe me.");
+  const lone = await toys.kata(
+    "author",
+    "verify",
+    "tally",
+    "--reason",
+    "It is just so, believe me.",
+  );
   expect(lone).toMatchObject({ code: 2, stdout: "" });
   expect(lone.stderr).toContain("--equivalent <id>");
-  const silent = await toys.kata("verify", "tally", "--equivalent", "0123456789");
+  const silent = await toys.kata("author", "verify", "tally", "--equivalent", "0123456789");
   expect(silent).toMatchObject({ code: 2, stdout: "" });
   const two = ["tally", "spin", "--equivalent", "0123456789", "--reason", "why not, after all"];
-  expect(await toys.kata("verify", ...two)).toMatchObject({ code: 2, stdout: "" });
+  expect(await toys.kata("author", "verify", ...two)).toMatchObject({ code: 2, stdout: "" });
 });

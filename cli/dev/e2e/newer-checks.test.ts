@@ -30,7 +30,14 @@ async function flawedPack(): Promise<PackFolder> {
 test("in format 1, a missing claim and a surviving stock mistake are only remarks, and late-alias is not even that", async () => {
   const place = await flawedPack();
   place.flatten();
-  const { code, stdout } = await place.kata(["--pack", "../acme", "verify", "acme", "--json"]);
+  const { code, stdout } = await place.kata([
+    "--pack",
+    "../acme",
+    "author",
+    "verify",
+    "acme",
+    "--json",
+  ]);
   const [result] = (JSON.parse(stdout) as { results: Verification[] }).results;
   expect(result).toMatchObject({ findings: [], remarks: [NO_CLAIM, survivor("tires")] });
   expect(result?.stock).toContainEqual({ id: "late-alias", fate: "survived", isAllowed: true });

@@ -5,7 +5,7 @@ import type { PlanApi } from "../../workspace/api/plan.ts";
 import { localPlan } from "../../workspace/adapter/plan.ts";
 import { Candidate } from "./candidate.ts";
 
-const ASKING = [[], ["status"], ["list"], ["list", "--all"], ["plan"], ["next"], ["--help"]];
+const ASKING = [[], ["status"], ["list"], ["list", "--all"], ["plan"], ["--help"]];
 
 let user: Candidate;
 let app: PlanApi;
@@ -45,7 +45,7 @@ test("without a plan, everything names the same next step", async () => {
 
 test("without a browser, the first drawing gives way to the first lesson", async () => {
   await user.kata("plan", "--start", "today");
-  for (const argv of [[], ["plan"], ["next"]])
+  for (const argv of [[], ["plan"], ["status"]])
     expect(await user.kata(...argv)).toMatch(/Without a browser.*kata plan --skip/);
   expect(await user.kata("plan", "--skip")).toContain("Next: kata show numbers");
 });

@@ -18,7 +18,7 @@ test.each([
   ["big.json", "worksheet twitter --set-file big.json", 2, "100 KB"],
   ["worksheets/systems/big.json", "worksheet big", 4, "1 MB"],
   ["worksheets/systems/big.json", "worksheet verify big", 4, "1 MB"],
-  ["big.kata.json", "compare .", 2, "4 MiB"],
+  ["big.kata.json", "group compare .", 2, "4 MiB"],
   ["big.csv", `${GRADE.join(" ")} --roster big.csv`, 2, "10 MB"],
   ["results/state/class.json", "class report results", 2, "200 MB"],
 ])("a huge %s: kata %s names the limit", async (path, command, code, limit) => {
@@ -33,13 +33,13 @@ test.each([
 test("compare names a huge details file, cleans names, and needs one readable member", async () => {
   const folder = new ClassFolder();
   folder.write("ada.kata.json", "{");
-  const none = await folder.kata(["compare", ".", "--json"]);
+  const none = await folder.kata(["group", "compare", ".", "--json"]);
   expect(none.code).toBe(2);
   expect(none.stdout).toContain('"no-shares"');
 
   folder.write("ada.kata.json", share(`ada${ESCAPE}`));
   writeHuge(folder, "ada.kata-details.json");
-  const one = await folder.kata(["compare", ".", "--json"]);
+  const one = await folder.kata(["group", "compare", ".", "--json"]);
   expect(one.stderr).toBe("Left out ada.kata-details.json: it is larger than 4 MiB.\n");
   expect(JSON.parse(one.stdout).members).toEqual(["ada[31m"]);
 });

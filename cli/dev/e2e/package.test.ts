@@ -140,7 +140,7 @@ describe.skipIf(process.platform === "win32")("the installed package", () => {
 
   test("runs a hunt", async () => {
     const dir = awkwardFolder();
-    const hunt = () => kata(dir, "hunt", "lru-cache");
+    const hunt = () => kata(dir, "practice", "hunt", "lru-cache");
     expect(await hunt()).toMatchObject({ code: 0 });
     expect((await hunt()).stdout).toContain("did not throw after 0 calls");
   });

@@ -59,7 +59,7 @@ describe("a pack in a folder", () => {
 
   test("reads without a proof, also if the namespace is left out", async () => {
     expect((await kata("show", SLUG)).stdout).toContain("High-water mark");
-    expect((await kata("where", SLUG, "is-the-highest")).stdout).toContain(
+    expect((await kata("author", "where", SLUG, "is-the-highest")).stdout).toContain(
       `${EXAMPLE}/high-water-mark.spec.ts:`,
     );
     expect((await kata("show", "high-water-mark")).stdout).toContain("High-water mark");
@@ -109,7 +109,9 @@ describe("a pack in a folder", () => {
     expect(history).toContain(`"kata":"${SLUG}"`);
     expect(await listed()).toMatchObject({ state: "passed", best: 100 });
     expect((await runCli(inside, ["hint"])).stdout).toContain("Hint 1 of 3");
-    expect((await kata("solution", SLUG)).stdout).toContain("Walk-through: High-water mark");
+    expect((await kata("review", SLUG, "--solution")).stdout).toContain(
+      "Walk-through: High-water mark",
+    );
   });
 
   test("is proven again when a file of it changes, and refused when it has findings", async () => {
@@ -159,7 +161,7 @@ describe("a pack from npm", () => {
     expect(missing.stderr).toContain("npm install kata-pack-none");
     expect((await kata("pack", "add", "kata-pack-nest")).stdout).toContain("Apache-2.0");
     expect(readFileSync(join(below, ".kata/packs.json"), "utf8")).toContain('"npm"');
-    expect(await kata("verify", "nest", "--quick")).toMatchObject({ code: 0 });
+    expect(await kata("author", "verify", "nest", "--quick")).toMatchObject({ code: 0 });
     skipProof(below, home);
     expect(await kata("start", "nest/high-water-mark")).toMatchObject({ code: 0 });
     const attempt = join(below, "attempts/nest/high-water-mark/high-water-mark.ts");
@@ -190,12 +192,12 @@ test("a pack of format 1, with its specs flat in their chapter, works as it did"
     place.read(spec).replace(/^const BAD .*$/m, 'import { BAD } from "./bad-offsets.ts";'),
   );
   const kata = (...args: string[]) => place.kata(["--pack", "../older", ...args]);
-  expect(await kata("verify", "older", "--quick")).toMatchObject({ code: 0, stderr: "" });
-  expect((await kata("where", "older/high-water-mark")).stdout).toContain(spec);
-  const made = await kata("new", "low-water-mark", "--chapter", "basics");
+  expect(await kata("author", "verify", "older", "--quick")).toMatchObject({ code: 0, stderr: "" });
+  expect((await kata("author", "where", "older/high-water-mark")).stdout).toContain(spec);
+  const made = await kata("author", "new", "low-water-mark", "--chapter", "basics");
   expect(made.stdout).toContain("spec/basics/low-water-mark.spec.ts");
   expect(made.stdout).toContain("wrong/zero-is-one.ts");
-  const begun = await kata("verify", "older/low-water-mark", "--quick", "--json");
+  const begun = await kata("author", "verify", "older/low-water-mark", "--quick", "--json");
   expect(begun.code, begun.stdout).toBe(0);
 }, 240_000);
 
@@ -218,7 +220,7 @@ test("kata pack new writes what npm publishes, and never over anything", async (
     const run = await runCli(awkwardFolder(), ["pack", "new", name, "--author", "Eve"]);
     expect(run).toMatchObject({ code: 2, stdout: "" });
   }
-  const docs = await place.kata(["--pack", "../fresh", "docs", "--check"]);
+  const docs = await place.kata(["--pack", "../fresh", "author", "docs", "--check"]);
   expect(docs).toMatchObject({ code: 0, stderr: "" });
 });
 

@@ -57,33 +57,35 @@ test("the calendar, a track, JSON, and what is no date", async () => {
 });
 
 test("what was passed is due again, and is drilled from a blank stub", async () => {
-  expect(await user.kata("drill")).toContain("Nothing to redo yet");
+  expect(await user.kata("practice", "drill")).toContain("Nothing to redo yet");
   await user.kata("start", "lru-cache");
   user.passes("lru-cache", 20);
-  expect(await user.kata("drill")).toContain("Nothing is due until 2026-11-24: lru-cache.");
+  expect(await user.kata("practice", "drill")).toContain(
+    "Nothing is due until 2026-11-24: lru-cache.",
+  );
   const file = join(user.dir, "attempts/lru-cache/lru-cache.ts");
   const stub = readFileSync(file, "utf8");
   writeFileSync(file, "// my first answer\n");
 
   user.today = "2026-11-25";
   expect(await user.kata("status")).toContain("Due again: lru-cache (kata practice drill)");
-  expect(await user.kata("drill", "--list")).toMatch(
+  expect(await user.kata("practice", "drill", "--list")).toMatch(
     /^lru-cache {2}2026-11-24 {2}1 d overdue {2}good/m,
   );
   expect(readFileSync(file, "utf8")).toBe("// my first answer\n");
-  const drill = await user.kata("drill");
+  const drill = await user.kata("practice", "drill");
   expect(drill).toContain("Your work is backed up in attempts/lru-cache.1");
   expect(readFileSync(file, "utf8")).toBe(stub);
-  expect(await user.kata("drill")).toContain("You have already restarted lru-cache.");
+  expect(await user.kata("practice", "drill")).toContain("You have already restarted lru-cache.");
 
   // Taking a hint during a redo rates the pass as "hard", even though the user could already see all hints.
   await user.kata("hint", "lru-cache");
   user.passes("lru-cache", 20);
-  expect(await user.kata("drill", "--list")).toMatch(/hard +2 +~30$/m);
+  expect(await user.kata("practice", "drill", "--list")).toMatch(/hard +2 +~30$/m);
   expect(await user.kata("status")).not.toContain("Due again");
-  await user.kata("drill", "lru-cache");
-  await user.kata("solution", "lru-cache");
-  expect(await user.kata("drill", "--list")).toMatch(/again +3 +~30$/m);
+  await user.kata("practice", "drill", "lru-cache");
+  await user.kata("review", "lru-cache", "--solution");
+  expect(await user.kata("practice", "drill", "--list")).toMatch(/again +3 +~30$/m);
 });
 
 test("a script is warned, and not asked, before an answer that the plan keeps unseen", async () => {

@@ -19,7 +19,7 @@ export async function presented(): Promise<Assistant> {
   first ??= await present();
   const cwd = awkwardFolder();
   cpSync(first.cwd, cwd, { recursive: true });
-  const assistant = await Assistant.inProcess(undefined, undefined, cwd);
+  const assistant = await Assistant.inProcess(undefined, cwd);
   assistant.heard = first.heard;
   return assistant;
 }

@@ -5,7 +5,7 @@ import { EXAMPLE, PackFolder } from "./pack-folder.ts";
 
 test("a full proof is recorded, outlives a change of prose, and ends with one of code", async () => {
   const place = await PackFolder.untimed("acme");
-  const verify = (...args: string[]) => place.asCollection(["verify", ...args]);
+  const verify = (...args: string[]) => place.asCollection(["author", "verify", ...args]);
   const proven = () => isProven(loadKata({ root: place.pack }, "high-water-mark"));
   const quick = JSON.parse((await verify("--quick", "--json")).stdout).results[0];
   expect([quick.findings, quick.budgets, proven()]).toEqual([[], {}, false]);
@@ -42,7 +42,7 @@ test("nothing else is run after a reference that fails", async () => {
     "export class",
     "throw new Error();\nexport class",
   );
-  const { code, stdout } = await place.asCollection(["verify", "--all", "--json"]);
+  const { code, stdout } = await place.asCollection(["author", "verify", "--all", "--json"]);
   const [{ findings, matrix, budgets }] = JSON.parse(stdout).results;
   expect([code, matrix, budgets]).toEqual([1, {}, {}]);
   expect(findings).toMatchObject([{ check: "reference-passes" }]);
@@ -52,13 +52,13 @@ test("a quick check notices a bench that cannot load, and a proof one without a 
   const place = await PackFolder.create("acme");
   const bench = `spec/${EXAMPLE}/high-water-mark.bench.ts`;
   place.write(bench, `${place.read(bench)}\nthrow new Error("no data");\n`);
-  const { stdout } = await place.asCollection(["verify", "--quick", "--json"]);
+  const { stdout } = await place.asCollection(["author", "verify", "--quick", "--json"]);
   expect(JSON.parse(stdout).results[0].findings).toMatchObject([
     { check: "bench-loads", message: expect.stringContaining("no data") },
   ]);
   const empty = 'export const bench = defineBench("high-water-mark", {});';
   place.write(bench, `import { defineBench } from "kata/harness";\n${empty}\n`);
-  const proof = await place.asCollection(["verify", "--all", "--json"]);
+  const proof = await place.asCollection(["author", "verify", "--all", "--json"]);
   expect(JSON.parse(proof.stdout).results[0].findings).toMatchObject([
     { check: "bench-loads", message: "the bench declares no budget" },
   ]);

@@ -118,19 +118,19 @@ describe("kata review --solution", () => {
       gradedLine(SLUG, "passed", 5, { only: "empty-is-empty" }),
       gradedLine(SLUG, "failed", 95),
     );
-    const locked = await kata("solution", SLUG);
+    const locked = await kata("review", SLUG, "--solution");
     expect(locked).toMatchObject({ code: 2, stdout: "" });
     expect(locked.stderr).toContain("--give-up");
     appendFileSync(history(), gradedLine(SLUG, "passed", 100));
-    const run = await kata("solution", SLUG, "--give-up");
+    const run = await kata("review", SLUG, "--solution", "--give-up");
     expect(run).toMatchObject({ code: 0, stderr: "" });
     expect(run.stdout).toContain("export class BloomFilter");
     expect(readFileSync(history(), "utf8")).not.toContain("gave-up");
   });
 
   test("--give-up opens it, and is recorded", async () => {
-    expect((await kata("solution", SLUG, "--give-up")).code).toBe(0);
-    expect((await kata("solution", SLUG)).code).toBe(0);
+    expect((await kata("review", SLUG, "--solution", "--give-up")).code).toBe(0);
+    expect((await kata("review", SLUG, "--solution")).code).toBe(0);
     expect((await kata("list", SLUG)).stdout).toContain("gave up");
     expect(readFileSync(history(), "utf8").match(/gave-up/g)).toHaveLength(1);
   });
@@ -138,14 +138,14 @@ describe("kata review --solution", () => {
 
 describe("kata author where", () => {
   test("names files and properties", async () => {
-    const run = await kata("where", SLUG);
+    const run = await kata("author", "where", SLUG);
     expect(run).toMatchObject({ code: 0, stderr: "" });
     expect(run.stdout).toContain(`katas/probabilistic/${SLUG}/README.md:1`);
     expect(run.stdout).toContain("no-false-negatives");
   });
 
   test("points at a property and the rules it cites", async () => {
-    const run = await kata("where", SLUG, "no-false-negatives", "--json");
+    const run = await kata("author", "where", SLUG, "no-false-negatives", "--json");
     const { places } = JSON.parse(run.stdout) as {
       places: { name: string; file: string; line: number }[];
     };
@@ -159,10 +159,10 @@ describe("kata author where", () => {
   });
 
   test("suggests a property", async () => {
-    const run = await kata("where", SLUG, "no-false-negative");
+    const run = await kata("author", "where", SLUG, "no-false-negative");
     expect(run).toMatchObject({ code: 2, stdout: "" });
     expect(run.stderr).toContain("Did you mean no-false-negatives?");
-    expect((await kata("where", "nothing-like-it")).code).toBe(2);
+    expect((await kata("author", "where", "nothing-like-it")).code).toBe(2);
   });
 });
 

@@ -36,14 +36,18 @@ describe("what 0.2.0 stored", () => {
   test("the plan, the drills and the cards go on from there", async () => {
     const home = new ReleasedHome(release);
     expect(await home.ask("plan")).toMatchObject({ start: "2026-12-26", begun: true });
-    const { drills } = await home.ask<{ drills: { slug: string }[] }>("drill", "--list");
+    const { drills } = await home.ask<{ drills: { slug: string }[] }>(
+      "practice",
+      "drill",
+      "--list",
+    );
     expect(drills.toSorted((a, b) => a.slug.localeCompare(b.slug))).toMatchObject([
       { slug: PACK_KATA, last: "easy", isOpen: false },
       { slug: "least-connections", last: "easy", isOpen: false },
       { slug: "lru-cache", last: "hard", isOpen: true },
       { slug: "round-robin", last: "again", isOpen: false },
     ]);
-    const { cards } = await home.ask<{ cards: { id: string; due: string }[] }>("cards");
+    const { cards } = await home.ask<{ cards: { id: string; due: string }[] }>("practice", "cards");
     const answered = cards.filter(({ due }) => due).toSorted((a, b) => a.due.localeCompare(b.due));
     expect(answered.map(({ id }) => id)).toEqual([
       "lru-cache/lock-contention",
@@ -52,26 +56,23 @@ describe("what 0.2.0 stored", () => {
     ]);
   });
 
-  test("a worksheet keeps its points, its writer's claim and its coach's ruling", async () => {
+  test("a worksheet keeps its estimates and its coach's ruling", async () => {
     const home = new ReleasedHome(release);
-    type Graded = Record<"claimed" | "computed" | "matched", { points: number }>;
-    const claim = ({ claimed, computed, matched }: Graded): number =>
-      claimed.points - (computed.points + matched.points);
     const grade = ["worksheet", "grade", "worksheets/shopping-cart.md"];
-    const own = await home.ask<Graded>(...grade);
-    expect(own).toMatchObject({
-      reached: true,
-      definitionVersion: 1,
-      parsed: { rows: { filled: 8 }, slots: { filled: 6 } },
+    expect(await home.outcome(...grade, "--rulings", "../group-rulings.json")).toMatchObject({
+      problems: [],
+      parsed: { rows: { filled: 5, asked: 5 } },
+      expectations: including({
+        id: "api.getCart",
+        ruling: expect.objectContaining({ by: "coach" }),
+      }),
     });
-    expect(claim(own)).toBeGreaterThan(0);
-    const ruled = await home.ask<Graded>(...grade, "--rulings", "../group-rulings.json");
-    expect(claim(ruled)).toBeLessThan(0);
   });
 
   test("a group has the shared grades and the mock, and the workspace still owns its file", async () => {
     const home = new ReleasedHome(release);
     const board = await home.ask<{ katas: { kata: string }[]; mocks: object[] }>(
+      "group",
       "compare",
       "../group",
     );
@@ -82,7 +83,7 @@ describe("what 0.2.0 stored", () => {
       })),
     );
     expect(board.mocks).toHaveLength(1);
-    expect(await home.kata("share", "--to", "../group")).toMatchObject({ code: 0 });
+    expect(await home.kata("group", "share", "--to", "../group")).toMatchObject({ code: 0 });
   });
 
   test("a class keeps its grades, seed and late rules, and a killed run goes on", async () => {
@@ -118,7 +119,7 @@ describe("what 0.2.0 stored", () => {
       grades: [{ points: 70 }, { points: 35 }, { points: 0 }],
     });
     // The pack's verification, which grading the class needed, can still be used.
-    const verified = await home.outcome("verify", "acme");
+    const verified = await home.outcome("author", "verify", "acme");
     expect(verified).toMatchObject({ results: [{ kata: PACK_KATA, findings: [] }] });
   });
 
@@ -151,7 +152,7 @@ describe("what 0.2.0 stored", () => {
       task: "staged-kv-store",
       startedAt: "2026-12-26T01:39:53.593Z",
     });
-    expect(await home.outcome("repair", "round-robin", "--done")).toMatchObject({
+    expect(await home.outcome("practice", "repair", "round-robin", "--done")).toMatchObject({
       code: 1,
       state: "ended",
       seed: 2,
@@ -169,7 +170,7 @@ describe("what 0.2.0 stored", () => {
   test.runIf(HAS_TERMINAL)("an interview goes on with its notes", async () => {
     const home = new ReleasedHome(release);
     const folder = "interviews/rate-limiter-20261226-0138";
-    const args = ["interview", "--resume", folder];
+    const args = ["mock", "--resume", folder];
     const cli = new LiveCli(join(home.dir, "practice"), args, {}, "terminal");
     onTestFinished(() => cli.stop());
     cli.type("/done\n");

@@ -8,7 +8,26 @@ import { ReleasedHome } from "./released-home.ts";
 
 const RELEASE = "0.4.0";
 const ROUND_SHEET = "mocks/20261229-1508-design/worksheet.md";
-const FULL_MARKS = { code: 0, reached: true, total: { points: 100 } };
+/** The URL shortener that Ada drew in the workspace, and shared as a link. */
+const SHORTENER = {
+  system: "url-shortener",
+  problems: [],
+  parsed: { rows: { filled: 5 } },
+  design: {
+    requests: { traced: 4 },
+    boxes: including({ name: "Web servers" }, { name: "URL store" }, { name: "Clicks DB" }),
+  },
+};
+
+interface Plan {
+  readonly days: readonly { items: readonly object[] }[];
+}
+
+function expectShortenerDone({ days }: Plan): void {
+  expect(days.flatMap(({ items }) => items)).toEqual(
+    including({ kind: "worksheet", slug: "url-shortener", state: "done" }),
+  );
+}
 
 // These tests change nothing that was stored, so one copy serves them all.
 describe("reading what 0.4.0 stored", () => {
@@ -54,42 +73,34 @@ describe("reading what 0.4.0 stored", () => {
     expect(await home.ask("status")).toMatchObject({ designRounds: [100], solved: 0 });
   });
 
-  test("a worksheet of format 3 still passes", async () => {
-    expect(await grade("worksheets/url-shortener.md")).toMatchObject({
-      ...FULL_MARKS,
-      parsed: { rows: { filled: 5 } },
-      design: { questions: [] },
-    });
+  test("a worksheet that passed opens whole, and stays done in the plan", async () => {
+    expect(await grade("worksheets/url-shortener.md")).toMatchObject(SHORTENER);
+    expectShortenerDone(await home.ask<Plan>("plan"));
   });
 
-  test("one with a box at 250% still fails, at the peak", async () => {
-    expect(await grade("worksheets/rate-limiter.md")).toMatchObject({
-      code: 1,
-      reached: false,
-      total: { points: 55.79 },
+  test.for([
+    { system: "rate-limiter", box: "Counter store", use: 2.5, estimates: 5, requests: 3 },
+    { system: "typeahead", box: "Suggest API", use: 1.3, estimates: 4, requests: 4 },
+  ])("$system opens whole, and the overload of $box is found", async (sheet) => {
+    expect(await grade(`worksheets/${sheet.system}.md`)).toMatchObject({
+      problems: [],
+      parsed: { rows: { filled: sheet.estimates } },
       design: {
-        missedGates: ["peak"],
-        boxes: including({ name: "Counter store", use: expect.closeTo(2.5) }),
+        requests: { traced: sheet.requests },
+        missedGates: expect.arrayContaining(["peak"]),
+        boxes: including({ name: sheet.box, use: expect.closeTo(sheet.use) }),
       },
     });
   });
 
-  test("one with a box at 130% still passes, and loses points", async () => {
-    expect(await grade("worksheets/typeahead.md")).toMatchObject({
-      code: 0,
-      reached: true,
-      total: { points: 85.29 },
-      design: {
-        missedGates: [],
-        boxes: including({ name: "Suggest API", use: expect.closeTo(1.3) }),
-      },
-    });
-  });
-
-  test("the sheet that the assistant drew passes, and its log is read for a reviewer", async () => {
+  test("the sheet that the assistant drew opens whole, and its log is read for a reviewer", async () => {
     expect(await grade(ROUND_SHEET)).toMatchObject({
-      ...FULL_MARKS,
+      problems: [],
       parsed: { rows: { filled: 3, asked: 3 } },
+      design: {
+        requests: { traced: 2 },
+        boxes: including({ name: "Web" }, { name: "MySQL" }, { name: "Counter" }),
+      },
     });
     expect(
       await home.kata("worksheet", ROUND_SHEET, "--for", "reviewer", "--out", "-"),
@@ -99,13 +110,10 @@ describe("reading what 0.4.0 stored", () => {
     });
   });
 
-  test("a design's link unpacks, and its sheet passes", async () => {
+  test("a design's link unpacks, and its sheet opens whole", async () => {
     const packed = home.read("Downloads/shared-design.txt").trim().replace("#/designs/shared/", "");
     writeFileSync(join(home.dir, "Downloads/shared.md"), await unpackSheet(packed));
-    expect(await grade("../Downloads/shared.md")).toMatchObject({
-      ...FULL_MARKS,
-      system: "url-shortener",
-    });
+    expect(await grade("../Downloads/shared.md")).toMatchObject(SHORTENER);
   });
 });
 
@@ -153,11 +161,11 @@ describe("going on with what 0.4.0 stored", () => {
     expect(await ask("list")).toMatchObject({
       katas: including({ slug: "lru-cache", solved: true, best: 80 }),
     });
-    expect(await ask("plan")).toMatchObject({ begun: true, interview: "2027-01-15" });
-    expect(await ask("worksheet", "grade", "worksheets/url-shortener.md")).toMatchObject({
-      reached: true,
-      total: { points: 100 },
-    });
+    const plan = await ask("plan");
+    expect(plan).toMatchObject({ begun: true, interview: "2027-01-15" });
+    expectShortenerDone(plan as Plan);
+    const sheet = "../Downloads/kata-workspace/worksheets/url-shortener.md";
+    expect(await home.outcome("worksheet", "grade", sheet)).toMatchObject(SHORTENER);
     expect(await ask("grade", "lru-cache", "--no-budget")).toMatchObject({
       verdict: "passed",
       score: { points: 70 },

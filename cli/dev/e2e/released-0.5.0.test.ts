@@ -8,7 +8,7 @@ describe("reading what 0.5.0 stored", () => {
   const grade = (name: string): Promise<object> =>
     home.outcome("worksheet", "grade", `worksheets/${name}.md`);
 
-  test("the plan of edition 3 has its answers, and what is done", async () => {
+  test("the plan has its answers, and what is done", async () => {
     type Plan = { days: { items: object[] }[] };
     const plan = await home.ask<Plan>("plan");
     expect(plan).toMatchObject({
@@ -25,7 +25,7 @@ describe("reading what 0.5.0 stored", () => {
         { kind: "lesson", slug: "interview", state: "done" },
         { kind: "worksheet", slug: "url-shortener", state: "done" },
         { kind: "kata", slug: "lru-cache", state: "done" },
-        { kind: "drills", step: 1 },
+        { kind: "drills" },
       ),
     );
   });
@@ -81,22 +81,28 @@ describe("reading what 0.5.0 stored", () => {
     });
   });
 
-  test("worksheets of edition 2 keep their verdicts", async () => {
-    expect(await grade("url-shortener")).toMatchObject({
-      code: 0,
-      edition: 2,
-      total: { points: 100 },
+  test("finished worksheets open whole, and too few servers for a hot key are found", async () => {
+    const whole = {
       problems: [],
-    });
-    expect(await grade("url-shortener-small")).toMatchObject({
-      code: 1,
-      total: { points: 57.21 },
-      design: { missedGates: ["hotKey"] },
-    });
+      parsed: { rows: { filled: 5 } },
+      design: {
+        requests: { traced: 4 },
+        boxes: including({ name: "Web servers" }, { name: "URL store" }, { name: "Clicks DB" }),
+      },
+    };
+    expect(await grade("url-shortener")).toMatchObject(whole);
+    const small = await grade("url-shortener-small");
+    expect(small).toMatchObject(whole);
+    expect(small).toMatchObject({ design: { missedGates: expect.arrayContaining(["hotKey"]) } });
+  });
+
+  test("an unfinished worksheet keeps its boxes, and has open questions", async () => {
     expect(await grade("rate-limiter")).toMatchObject({
-      code: 1,
-      total: { points: 3 },
-      design: { questions: [expect.anything()] },
+      problems: [],
+      design: {
+        boxes: including({ name: "Gateway" }, { name: "Counters" }, { name: "Rules DB" }),
+        questions: expect.arrayContaining([expect.anything()]),
+      },
     });
   });
 
@@ -108,7 +114,7 @@ describe("reading what 0.5.0 stored", () => {
     expect(await home.ask("practice", "cards", "--chapter", "acme:basics")).toMatchObject({
       cards: including({ id: "acme:basics/why-only-forward", due: expect.any(String) }),
     });
-    expect(await grade("pastebin")).toMatchObject({ code: 1, system: "pastebin", edition: 2 });
+    expect(await grade("pastebin")).toMatchObject({ system: "pastebin", problems: [] });
   });
 
   test("the group, a share of version 2 and a class's sheets open", async () => {

@@ -69,30 +69,34 @@ describe("reading what 0.6.0 stored", () => {
     );
   });
 
-  test("sheets of edition 3 still pass, with a policy, a note and their own names", async () => {
-    const passed = { code: 0, edition: 3, reached: true, problems: [] };
-    expect(await grade("url-shortener")).toMatchObject({ ...passed, total: { points: 90 } });
-    expect(await grade("url-shortener-typed")).toMatchObject({ ...passed, total: { points: 90 } });
+  test("finished sheets open whole, with a policy, a note and their own names", async () => {
+    const wholeWith = (...names: readonly string[]): object => ({
+      problems: [],
+      parsed: { rows: { filled: 5 } },
+      design: { requests: { traced: 2 }, boxes: including(...names.map((name) => ({ name }))) },
+    });
+    expect(await grade("url-shortener")).toMatchObject(wholeWith("Link service", "Postgres"));
+    expect(await grade("url-shortener-typed")).toMatchObject(wholeWith("API", "DB"));
     const sheet = "worksheets/url-shortener.md";
-    expect(await home.ask("worksheet", "incident", sheet)).toMatchObject({
-      reached: true,
+    expect(await home.outcome("worksheet", "incident", sheet)).toMatchObject({
       incidents: { 0: { policy: { stated: { retries: "3", backoff: "1s", shed: "250ms" } } } },
     });
     expect(await forReviewer(sheet)).toContain("Shard by key: later @ 10x");
   });
 
-  test("a failing sheet keeps its replay, its claim and its own answer", async () => {
-    const faults = [expect.objectContaining({ rule: "own-answer", isGate: false })];
+  test("a sheet's collision is found and replayed, and its claim is read", async () => {
     expect(await grade("url-shortener-race")).toMatchObject({
-      code: 1,
-      total: { points: 54.18 },
-      toDo: [{ rule: "id-collision" }],
-      replays: { length: 1 },
-      claimed: { reached: true, points: 84.52 },
-      design: {
-        missedGates: ["request.shorten"],
-        checks: including({ id: "question.expired", faults }),
-      },
+      problems: [],
+      toDo: including({ rule: "id-collision" }),
+      replays: including({ challenge: "sameKey" }),
+      claimed: { challenges: including({ id: "sameKey", state: "passed" }) },
+      design: { challenges: including({ id: "sameKey", state: "failed" }) },
+    });
+  });
+
+  test('a question with a tick at "Something else" is asked again', async () => {
+    expect(await grade("url-shortener-race")).toMatchObject({
+      design: { challenges: including({ id: "deadLink", state: "needs-answer" }) },
     });
   });
 
@@ -143,14 +147,13 @@ describe("reading what 0.6.0 stored", () => {
     });
   });
 
-  test("a group and a class keep their edition and their results", async () => {
-    const standings = [true, false].map((passes) => expect.objectContaining({ passes }));
+  test("a group and a class keep their designs and their results", async () => {
+    const standings = ["ada", "bob"].map((member) => expect.objectContaining({ member }));
     expect(await home.outcome("group", "compare", "../group")).toMatchObject({
-      designs: including({ system: "url-shortener", edition: 3, standings }),
+      designs: including({ system: "url-shortener", standings: expect.arrayContaining(standings) }),
       katas: [{ kata: "round-robin", standings: [{ grade: { pythonSpecVersion: 2 } }] }],
     });
     const results = {
-      designEdition: 3,
       grades: [
         { student: "ada", status: "passed", points: 90 },
         { student: "bob", status: "failed", points: 54.3 },

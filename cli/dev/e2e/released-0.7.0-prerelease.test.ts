@@ -13,13 +13,11 @@ describe("reading what a prerelease of 0.7.0 stored", () => {
   const dispute = "collisions are too rare to matter";
 
   test.for([
-    ["url-shortener", 0, { state: "passed" }],
-    ["url-shortener-race", 1, { state: "failed", dispute, withHelp: true }],
-    ["url-shortener-open", 1, { state: "needs-answer" }],
-  ] as const)("%s keeps its challenge's state and notes", async ([name, code, challenge]) => {
+    ["url-shortener", { state: "passed" }],
+    ["url-shortener-race", { state: "failed", dispute, withHelp: true }],
+    ["url-shortener-open", { state: "needs-answer" }],
+  ] as const)("%s opens with its challenge's state and notes", async ([name, challenge]) => {
     expect(await home.outcome("worksheet", "grade", `worksheets/${name}.md`)).toMatchObject({
-      code,
-      edition: 4,
       problems: [],
       design: { challenges: including({ id: "sameKey", ...challenge }) },
     });
@@ -52,16 +50,15 @@ describe("reading what a prerelease of 0.7.0 stored", () => {
 
   test("a share keeps its design and its mock interview", async () => {
     expect(await home.ask("group", "compare", "../group")).toMatchObject({
-      designs: [{ system: "url-shortener", edition: 4, standings: [{ passes: true }] }],
+      designs: [{ system: "url-shortener", standings: [{ member: "ada" }] }],
       mocks: [
         { title: "design round: url-shortener, edition 4", standings: [{ firstPoints: 55 }] },
       ],
     });
   });
 
-  test("a class keeps its edition and its results", async () => {
+  test("a class keeps its results", async () => {
     expect(await home.outcome("class", "report", "../results")).toMatchObject({
-      designEdition: 4,
       grades: [
         { student: "ada", status: "passed", points: 90 },
         { student: "bob", status: "failed", points: 55 },

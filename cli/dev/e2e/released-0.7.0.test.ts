@@ -15,14 +15,12 @@ describe("reading what 0.7.0 stored", () => {
   const dispute = "7 characters of SHA-256 rarely collide, so I accept the risk";
 
   test.for([
-    ["url-shortener", 0, { id: "sameKey", state: "passed" }],
-    ["url-shortener-race", 1, { id: "sameKey", state: "failed", dispute, withHelp: true }],
-    ["url-shortener-open", 1, { id: "sameKey", state: "needs-answer" }],
-    ["pastebin", 1, { id: "savedTwice", state: "failed" }],
-  ] as const)("%s keeps its challenge's state and notes", async ([name, code, challenge]) => {
+    ["url-shortener", { id: "sameKey", state: "passed" }],
+    ["url-shortener-race", { id: "sameKey", state: "failed", dispute, withHelp: true }],
+    ["url-shortener-open", { id: "sameKey", state: "needs-answer" }],
+    ["pastebin", { id: "savedTwice", state: "failed" }],
+  ] as const)("%s opens with its challenge's state and notes", async ([name, challenge]) => {
     expect(await home.outcome("worksheet", "grade", `worksheets/${name}.md`)).toMatchObject({
-      code,
-      edition: 4,
       problems: [],
       design: { challenges: including(challenge) },
     });
@@ -33,12 +31,16 @@ describe("reading what 0.7.0 stored", () => {
     const file = "worksheets/url-shortener-race.md";
     expect(await home.outcome("worksheet", "grade", file)).toMatchObject({
       design: { challenges: including({ id: "deadLink", explanation }) },
-      claimed: { reached: true },
+      claimed: { challenges: including({ id: "sameKey", state: "passed" }) },
     });
   });
 
   test("a beginner's plan and the status keep the finished work", async () => {
-    expect(await home.ask("plan")).toMatchObject({
+    const plan = await home.ask<{ days: { items: object[] }[] }>("plan");
+    expect(plan.days.flatMap(({ items }) => items)).toEqual(
+      including({ kind: "worksheet", slug: "url-shortener", state: "done" }),
+    );
+    expect(plan).toMatchObject({
       start: "2027-01-03",
       length: 14,
       level: "mid",
@@ -55,16 +57,16 @@ describe("reading what 0.7.0 stored", () => {
     expect(await home.outcome("grade", file)).toMatchObject({ stage, isSolved });
   });
 
-  test("a finished mock interview keeps its points, verdict and challenges", async () => {
+  test("a finished mock interview keeps its points, level and report", async () => {
     expect(await home.ask("history")).toMatchObject({
       mocks: [{ level: "mid", edition: 4, points: 100, firstPoints: 58, hints: 2 }],
     });
     expect(await home.ask("mock", "--report", "mocks/20270103-1258-design")).toMatchObject({
-      debrief: {
-        verdict: { level: "mid", isMet: true },
-        challenges: including({ id: "sameKey", state: "with-help" }),
-      },
+      debrief: { verdict: { level: "mid" }, design: { figure: { count: 100 }, firstCount: 58 } },
     });
+    expect((await home.kata("mock", "--report", "mocks/20270103-1258-design")).stdout).toContain(
+      "With help: Two new links want the same short key",
+    );
   });
 
   test("a pack with challenges is still listed and sound", async () => {
@@ -74,21 +76,18 @@ describe("reading what 0.7.0 stored", () => {
     expect((await home.kata("--pack", "../acme", "author", "verify", "acme")).code).toBe(0);
   });
 
-  test("a group keeps its places, and has an overall standing", async () => {
-    const places = [
-      { member: "ada", place: 1 },
-      { member: "bob", place: 2 },
-    ];
+  test("a group keeps its members' designs, and has an overall standing", async () => {
+    const places = [{ member: "ada" }, { member: "bob" }];
     expect(await home.ask("group", "compare", "../group")).toMatchObject({
-      designs: [{ edition: 4, standings: places }],
+      designs: [{ standings: places }],
       overall: places,
     });
   });
 });
 
-test("a class of 0.7.0 keeps its edition and its grades, also when it is graded again", async () => {
+test("a class of 0.7.0 keeps its grades, also when it is graded again", async () => {
   const home = new ReleasedHome(RELEASE);
-  const kept = { designEdition: 4, grades: GRADES };
+  const kept = { grades: GRADES };
   expect(await home.outcome("class", "report", "../results")).toMatchObject(kept);
   const again = "class grade ../submissions --designs url-shortener --out ../results".split(" ");
   expect(await home.outcome(...again)).toMatchObject(kept);

@@ -26,17 +26,20 @@ describe("reading what 0.8.0 stored", () => {
   const home = new ReleasedHome(RELEASE);
 
   test.for([
-    ["url-shortener", 0, { id: "deadLink", state: "passed" }],
-    ["url-shortener-race", 1, { id: "sameKey", state: "failed" }],
-    ["url-shortener-open", 1, { id: "deadLink", state: "needs-answer" }],
-  ] as const)("%s, in SQL and Redis, keeps its challenge's state", async ([name, code, state]) => {
-    expect(await home.outcome("worksheet", "grade", `worksheets/${name}.md`)).toMatchObject({
-      code,
-      edition: 5,
-      problems: [],
-      design: { challenges: including(state) },
-    });
-  });
+    ["url-shortener", 0, 90, { id: "deadLink", state: "passed" }],
+    ["url-shortener-race", 1, 55, { id: "sameKey", state: "failed" }],
+    ["url-shortener-open", 1, 55, { id: "deadLink", state: "needs-answer" }],
+  ] as const)(
+    "%s, in SQL and Redis, keeps its verdict and points",
+    async ([name, code, points, state]) => {
+      expect(await home.outcome("worksheet", "grade", `worksheets/${name}.md`)).toMatchObject({
+        code,
+        total: { points },
+        problems: [],
+        design: { challenges: including(state) },
+      });
+    },
+  );
 
   test("a beginner's plan keeps its step for each level", async () => {
     const plan = await home.ask<{ days: { items: object[] }[] }>("plan");
@@ -62,12 +65,14 @@ describe("reading what 0.8.0 stored", () => {
     });
     expect(await home.ask("mock", "--report", FINISHED)).toMatchObject({
       debrief: {
-        verdict: { level: "senior", isMet: false },
-        weakest: { state: "right" },
-        challenges: including({ id: "sameKey", state: "fixed" }),
+        verdict: { level: "senior" },
+        design: { figure: { count: 55 } },
         workOn: including({ kind: "false-claim" }),
       },
     });
+    expect((await home.kata("mock", "--report", FINISHED)).stdout).toContain(
+      "You picked the step from Web to MySQL as your weakest",
+    );
   });
 
   test.for([FINISHED, OPEN])("the log of %s opens with every event and field", (folder) => {
@@ -96,9 +101,9 @@ describe("reading what 0.8.0 stored", () => {
     expect(stdout).toContain("**Availability.** Saving works while search is down.");
   });
 
-  test("a group keeps its edition and its design", async () => {
+  test("a group keeps its design", async () => {
     expect(await home.ask("group", "compare", "../group")).toMatchObject({
-      designs: [{ edition: 5, standings: [{ member: "ada", place: 1 }] }],
+      designs: [{ standings: [{ member: "ada", place: 1 }] }],
     });
   });
 });
@@ -111,9 +116,9 @@ test("the first designs of 0.8.0 open with every line and field", () => {
   expect(lines).toMatchObject(stored);
 });
 
-test("a class of 0.8.0 keeps its edition and its grades, also when it is graded again", async () => {
+test("a class of 0.8.0 keeps its grades, also when it is graded again", async () => {
   const home = new ReleasedHome(RELEASE);
-  const kept = { designEdition: 5, grades: GRADES };
+  const kept = { grades: GRADES };
   expect(await home.outcome("class", "report", "../results")).toMatchObject(kept);
   const again = "class grade ../submissions --designs url-shortener --out ../results".split(" ");
   expect(await home.outcome(...again)).toMatchObject(kept);

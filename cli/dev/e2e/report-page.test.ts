@@ -34,25 +34,25 @@ beforeAll(async () => {
   await gradePage("denied", `import "node:fs";\n${SOUND}`);
   await gradePage("sound", SOUND);
   const apart = "emit-apart.ts";
-  await folder.kata(["mistake", "whisper", "emit-apart", "--out", apart]);
+  await folder.kata(["author", "mistake", "whisper", "emit-apart", "--out", apart]);
   const words = ["grade", "whisper", "--no-budget", "--file", apart, "--html", "cluster.html"];
   await folder.kata(words);
   pages.set("cluster", join(folder.dir, "cluster.html"));
   const cwd = awkwardFolder();
   const system = ["url-shortener-service", "--file", "x.ts", "--only", "viral", "--html", "x.html"];
-  await runCli(cwd, ["mistake", "url-shortener-service", "stampede", "--out", "x.ts"]);
+  await runCli(cwd, ["author", "mistake", "url-shortener-service", "stampede", "--out", "x.ts"]);
   await runCli(cwd, ["grade", ...system]);
   pages.set("system", join(cwd, "x.html"));
   await folder.kata(["history", "--html", "history.html"]);
   pages.set("history", join(folder.dir, "history.html"));
-  await folder.kata(["share", "--as", "ada", "--to", "group"]);
+  await folder.kata(["group", "share", "--as", "ada", "--to", "group"]);
   const share = readFileSync(join(folder.dir, "group/ada.kata.json"), "utf8");
   const forged = share.replace('"as": "ada"', `"as": "<img src=x onerror=alert(1)>"`);
   writeFileSync(
     join(folder.dir, "group/eve.kata.json"),
     forged.replace('"points": 100', '"points": 40'),
   );
-  await folder.kata(["compare", "group", "--html", "board.html"]);
+  await folder.kata(["group", "compare", "group", "--html", "board.html"]);
   pages.set("board", join(folder.dir, "board.html"));
   await folder.kata(["plan", "--start", "today"]);
   await folder.kata(["worksheet", "twitter"]);

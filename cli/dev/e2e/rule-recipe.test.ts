@@ -4,7 +4,6 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { pathToFileURL } from "node:url";
 import { afterAll, beforeAll, expect, test } from "vitest";
-import { DRAFT_EDITION } from "../../../graders/designs/task/editions/editions.ts";
 import { filesUnder } from "../../../graders/files/files-under.ts";
 import { PACKAGE_ROOT } from "../../../graders/files/package-root.ts";
 
@@ -20,28 +19,23 @@ const FILES = [...RECIPE.matchAll(/```ts\s+\/\/ (\S+)\n([^]*?)```/g)].map(([, fi
 const PROBE = `
   import { writeFileSync } from "node:fs";
   import { test } from "vitest";
-  import { adviseOnEdition, gradeWorksheet, renderMarkdown } from "./graders/worksheets/index.ts";
+  import { gradeWorksheet, renderMarkdown } from "./graders/worksheets/index.ts";
   import { createVariant, loadSystem, parseWorksheet, statementOf } from "./graders/designs/index.ts";
-  import { readRecord } from "./graders/fixtures/released-grades.ts";
   import { weakPoints } from "./graders/rounds/design/probes/weak-points.ts";
   import { RULE_MESSAGES } from "./graders/designs/rules/look-up.ts";
   import { notationOf } from "./graders/designs/render/notation.ts";
-  import { NEWEST_EDITION } from "./graders/designs/task/editions/editions.ts";
   import { skillOfFault } from "./graders/study/skills/first-designs/check-skills.ts";
 
   const system = loadSystem(".", "distributed-cache");
   const variant = createVariant(system);
   const render = (audience) => renderMarkdown({ variant, audience, prefix: "decimal", hints: false, katas: [] });
   const withoutTimeout = (sheet) => sheet.replace(/(Database: call)(?: \\[.*?\\])?/, "$1 [timeout=none]");
-  const options = { hints: false, threshold: 60 };
-  const newest = gradeWorksheet(system, parseWorksheet(withoutTimeout(render("answers"))), options);
-  const released = parseWorksheet(withoutTimeout(readRecord("0.6.0", system.slug)[0].text));
-  const older = gradeWorksheet(system, released, options);
-  const [{ check, fault }] = weakPoints(newest);
+  const options = { threshold: 60 };
+  const report = gradeWorksheet(system, parseWorksheet(withoutTimeout(render("answers"))), options);
+  const [{ check, fault }] = weakPoints(report);
   test("probe", () => writeFileSync("probe.json", JSON.stringify({
-    isStated: notationOf(NEWEST_EDITION).includes("- Every call to a provider needs a timeout."),
-    passes: [newest.reached, older.reached],
-    advice: adviseOnEdition(system, released, older, options).findings.map(({ rule }) => rule),
+    isStated: notationOf().includes("- Every call to a provider needs a timeout."),
+    passes: report.reached,
     hasHeadline: RULE_MESSAGES[fault.rule].headline !== undefined,
     asked: statementOf(fault),
     skill: skillOfFault(system.design, check.id, fault),
@@ -60,8 +54,6 @@ beforeAll(() => {
   for (const name of ["node_modules", "templates"])
     symlinkSync(join(PACKAGE_ROOT, name), join(copy, name), "junction");
 
-  const editions = join(copy, "graders/designs", /Add `\{\}` to `(.+?)`/.exec(GUIDE)![1]!);
-  writeFileSync(editions, readFileSync(editions, "utf8").replace(/\];\s*$/, "{}];"));
   for (const { file, code } of FILES) writeFileSync(join(copy, file), code);
   const [{ file, code }] = FILES as [(typeof FILES)[number]];
   const [, name] = /export const (\w+)/.exec(code)!;
@@ -84,10 +76,6 @@ function node(...args: string[]) {
   return stdout;
 }
 
-test("the recipe's rule applies from the draft edition", () => {
-  expect(FILES[0]!.code).toContain(`since: ${DRAFT_EDITION.number},`);
-});
-
 test("the recipe's rule and test have no type errors", () => {
   const config = { extends: "./tsconfig.json", include: FILES.map(({ file }) => file) };
   writeFileSync(join(copy, "tsconfig.recipe.json"), JSON.stringify(config));
@@ -96,7 +84,7 @@ test("the recipe's rule and test have no type errors", () => {
   ).toBe("");
 });
 
-test("the recipe's test passes, and its rule fails new sheets, advises older ones, and is known to the interviewer and progress", () => {
+test("the recipe's test passes, and its rule fails a design, and is known to the interviewer and progress", () => {
   // Both files share a process, which imports the engine once and without Vite.
   const loader = pathToFileURL(join(PACKAGE_ROOT, "cli/dev/e2e/load-typescript.mjs")).href;
   const config = {
@@ -115,8 +103,7 @@ test("the recipe's test passes, and its rule fails new sheets, advises older one
   expect(node("node_modules/vitest/vitest.mjs", "run")).toMatch(/Tests +3 passed/);
   expect(JSON.parse(readFileSync(join(copy, "probe.json"), "utf8"))).toEqual({
     isStated: true,
-    passes: [false, true],
-    advice: ["call-without-timeout"],
+    passes: false,
     hasHeadline: true,
     asked: "Nothing limits the wait for Database.",
     skill: "retries",

@@ -73,7 +73,7 @@ describe.concurrent("one check at a time", () => {
 
   test("a service that keeps its state in memory fails, embedded", IN_TURN, async ({ expect }) => {
     const cwd = awkwardFolder();
-    await runCli(cwd, ["mistake", "uber-service", "module-state", "--out", "mine.ts"]);
+    await runCli(cwd, ["author", "mistake", "uber-service", "module-state", "--out", "mine.ts"]);
     const { code, stdout } = await runCli(cwd, [
       "serve",
       "uber-service",

@@ -76,7 +76,7 @@ describe.skipIf(urls === undefined)("kata serve on real servers", () => {
 
   test("check-then-insert loses a link, and our solution does not", async () => {
     const cwd = awkwardFolder();
-    await runCli(cwd, ["mistake", SLUG, "check-then-insert", "--out", "racy.ts"]);
+    await runCli(cwd, ["author", "mistake", SLUG, "check-then-insert", "--out", "racy.ts"]);
     const losesLink = async (args: string[], maxRounds: number) => {
       const { cli, call } = await serve([...args, ...on(2), "--reset"], cwd);
       let isLost = false;

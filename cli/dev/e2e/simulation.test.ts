@@ -12,7 +12,7 @@ const own = (name: string): string => join(root, "solutions/toys/whisper", name)
 test("a failure of a cluster is a story, a page and a token that tells it again", async () => {
   const cwd = awkwardFolder();
   const file = "emit-apart.ts";
-  await runCli(cwd, ["mistake", "whisper", "emit-apart", "--out", file], env);
+  await runCli(cwd, ["author", "mistake", "whisper", "emit-apart", "--out", file], env);
   const words = ["grade", "whisper", "--file", file, "--no-budget"];
   const { code, stdout } = await runCli(cwd, [...words, "--json", "--html", "r.html"], env);
   expect(code).toBe(1);
@@ -25,26 +25,26 @@ test("a failure of a cluster is a story, a page and a token that tells it again"
   expect(page).toContain('<div class="story"');
   expect(page).toContain("sequenceDiagram");
 
-  const trace = ["trace", "whisper", "--file", file, "--replay", failed?.replay ?? ""];
+  const trace = ["debug", "whisper", "--trace", "--file", file, "--replay", failed?.replay ?? ""];
   const again = await runCli(cwd, [...trace, "--json"], env);
   expect(again.code).toBe(0);
   expect(JSON.parse(again.stdout)).toMatchObject({ story });
   const text = await runCli(cwd, trace, env);
   expect(text.stdout).toContain("heard-once failed");
   for (const line of text.stdout.split("\n")) expect(line.length).toBeLessThanOrEqual(80);
-  const fixed = await runCli(cwd, trace.with(3, own("solution.ts")), env);
+  const fixed = await runCli(cwd, trace.with(4, own("solution.ts")), env);
   expect(fixed.stdout).toContain("This input passes now");
 });
 
 test("kata debug --trace shows the example, and says so when there is none", async () => {
   const cwd = awkwardFolder();
-  const { code, stdout } = await runCli(cwd, ["trace", "whisper"], env);
+  const { code, stdout } = await runCli(cwd, ["debug", "whisper", "--trace"], env);
   expect(code).toBe(0);
   expect(stdout).toContain("n0 -> n2  tell(word a) is lost");
   const stub = join(root, "katas/toys/whisper/stub.ts");
-  const unwritten = await runCli(cwd, ["trace", "whisper", "--file", stub], env);
+  const unwritten = await runCli(cwd, ["debug", "whisper", "--trace", "--file", stub], env);
   expect(unwritten.stdout).toContain("unimplemented: createNode");
-  const none = await runCli(cwd, ["trace", "tally"], env);
+  const none = await runCli(cwd, ["debug", "tally", "--trace"], env);
   expect(none).toMatchObject({ code: 2, stdout: "" });
   expect(none.stderr).toMatch(
     /tally has no cluster to trace\.\nThese katas have one: .*gossip-broadcast/,
@@ -54,7 +54,7 @@ test("kata debug --trace shows the example, and says so when there is none", asy
 test("a page is never written over what is not one", async () => {
   const cwd = awkwardFolder();
   writeFileSync(join(cwd, "mine.html"), "my own notes");
-  const words = ["trace", "whisper", "--html"];
+  const words = ["debug", "whisper", "--trace", "--html"];
   const refused = await runCli(cwd, [...words, "mine.html"], env);
   expect(refused.code).toBe(2);
   expect(readFileSync(join(cwd, "mine.html"), "utf8")).toBe("my own notes");

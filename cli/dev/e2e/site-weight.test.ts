@@ -1,7 +1,5 @@
 import { afterAll, beforeAll, describe, expect } from "vitest";
 import { matrixRows } from "../../../graders/fixtures/matrix.ts";
-import { format2System, keywordSystem } from "../../../graders/worksheets/index.ts";
-import type { PageData } from "../../ui/worksheet/page-data.ts";
 import { type PageBudget, pageBudgets } from "../site/page-budgets.ts";
 import { SiteTab } from "../site/site-tab.ts";
 import { serveFolder, type StaticHost } from "../site/static-host.ts";
@@ -29,16 +27,6 @@ describe("from a cold start", IN_BROWSER, () => {
       expect
         .soft(await weighPage(context, host, page), page.name)
         .toBeLessThanOrEqual(page.maxKilobytes);
-  });
-
-  test("the older definitions of a system arrive whole", async ({ newPage }) => {
-    const tab = await SiteTab.open(await newPage({ serviceWorkers: "block" }), host.url);
-    const page = await tab.call<PageData>("designs.open", {
-      system: "twitter",
-      audience: "candidate",
-    });
-    expect(page.format2System).toEqual(format2System("twitter"));
-    expect(page.keywordSystem).toEqual(keywordSystem("twitter"));
   });
 
   test("a user with designs and a plan needs no grader to see how they stand", async ({

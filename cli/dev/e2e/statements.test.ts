@@ -7,7 +7,8 @@ const STATEMENT = `katas/${EXAMPLE}/README.md`;
 
 test("the table of budgets follows the bench", async () => {
   const place = await PackFolder.create("acme");
-  const docs = (...flags: string[]) => place.kata(["--pack", "../acme", "docs", ...flags]);
+  const docs = (...flags: string[]) =>
+    place.kata(["--pack", "../acme", "author", "docs", ...flags]);
   place.edit(`spec/${EXAMPLE}/high-water-mark.bench.ts`, "maxRatio: 5", "maxRatio: 7");
   expect(await docs("--check")).toMatchObject({ code: 1 });
   await docs("acme/high-water-mark");
@@ -22,7 +23,7 @@ test("a bench that reaches outside its pack is not loaded for the table", async 
     "export const",
     'import "node:fs";\nexport const',
   );
-  expect((await place.kata(["--pack", "../acme", "docs"])).stderr).toContain("node:fs");
+  expect((await place.kata(["--pack", "../acme", "author", "docs"])).stderr).toContain("node:fs");
 });
 
 test("a cited shared rule is printed with the rules, and with a failure after its claim", async () => {
@@ -31,7 +32,14 @@ test("a cited shared rule is printed with the rules, and with a failure after it
   const { stdout } = await place.asCollection(["show", "high-water-mark", "--rules"]);
   expect(stdout).toMatch(/is 0 \(S2, S3\)[^]*S2\. Copies[^]*S3\. Instances share no state/);
   expect(stdout).not.toMatch(/S1|RULES\.md|<!--/);
-  await place.asCollection(["mistake", "high-water-mark", "starts-below", "--out", "a.ts"]);
+  await place.asCollection([
+    "author",
+    "mistake",
+    "high-water-mark",
+    "starts-below",
+    "--out",
+    "a.ts",
+  ]);
   const grade = await place.asCollection(["grade", "high-water-mark", "--file", "a.ts"]);
   expect(grade.stdout).toMatch(/S3\)\.\s+S2\.\s+Copies[^]*S3\.\s+Instances/);
   expect(grade.stdout).toMatch(

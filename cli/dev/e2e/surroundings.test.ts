@@ -26,7 +26,7 @@ test("a new pack type-checks with nothing installed, and so does a clone of it",
   expect(place.read("package.json")).not.toMatch(/dependencies/i);
   const written = place.read("tsconfig.json");
   rmSync(join(place.pack, "tsconfig.json"));
-  await place.kata(["--pack", "../acme", "docs"]);
+  await place.kata(["--pack", "../acme", "author", "docs"]);
   expect(place.read("tsconfig.json")).toBe(written);
 });
 
@@ -60,7 +60,7 @@ test("regrade --all finds an ungraded attempt, whose imports start at the target
   writeFileSync(join(elsewhere, "code.ts"), SOUND);
   rmSync(link);
   symlinkSync(join(elsewhere, "entry.ts"), link);
-  const { stdout } = await folder.kata(["regrade", "--all", "--json"]);
+  const { stdout } = await folder.kata(["grade", "--all", "--json"]);
   expect(JSON.parse(stdout).regraded).toMatchObject([{ kata: "tally", after: { points: 100 } }]);
 });
 

@@ -62,7 +62,7 @@ export const createService = () => ({ ...basic(), clicks: async () => 0 });\n`,
 
 test("a failed act says where the load went and what the design can take; its token replays it", async () => {
   const user = new Candidate();
-  await user.kata("mistake", SLUG, "stampede", "--out", "x.ts");
+  await user.kata("author", "mistake", SLUG, "stampede", "--out", "x.ts");
   const text = await user.kata("grade", SLUG, "--file", "x.ts", "--only", "viral");
   expect(text).toMatch(/✗ hottest node: \d+% on average \(shard \d+\), limit 100%/);
   expect(text).toMatch(
@@ -97,13 +97,12 @@ test("a solved system has a cost, which review and a group compare", async () =>
   );
 
   await user.kata("group", "share", "--as", "ada", "--to", "group");
-  const dearer = (file: string) =>
-    user
-      .read(`group/ada.${file}.json`)
-      .replace('"ada"', '"abe"')
-      .replace(/"cost": [\d.]+/, '"cost": 9')
-      .replace(/(?<="attemptHash": ")\w+/, "0123456789ab");
-  for (const file of ["kata", "kata-details"]) user.write(`group/abe.${file}.json`, dearer(file));
+  const dearer = user
+    .read("group/ada.kata.json")
+    .replace('"ada"', '"abe"')
+    .replace(/"cost": [\d.]+/, '"cost": 9')
+    .replace(/(?<="attemptHash": ")\w+/, "0123456789ab");
+  user.write("group/abe.kata.json", dearer);
   expect(await user.kata("group", "compare", "group")).toMatch(
     /cost[^]*1 +ada[^]*2 +abe +solved 100 +\$9/,
   );

@@ -26,14 +26,14 @@ function killers({ matrix }: Result, wrong: string): string[] {
 }
 
 async function verify(...args: string[]) {
-  const run = await runCli(awkwardFolder(), ["verify", ...args, "--json"], env);
+  const run = await runCli(awkwardFolder(), ["author", "verify", ...args, "--json"], env);
   const { results } = JSON.parse(run.stdout) as { results: Result[] };
   return { ...run, results, result: results[0]! };
 }
 
 test("a sound kata is proved once, with the matrix, a page and JUnit: each wrong answer dies by what it names", async () => {
   const dir = awkwardFolder();
-  const args = ["verify", "tally", "--html", "m.html", "--junit", "out/j.xml"];
+  const args = ["author", "verify", "tally", "--html", "m.html", "--junit", "out/j.xml"];
   const first = await runCli(dir, args, env);
   expect(first.code).toBe(0);
   expect(first.stdout).toMatch(/^ {2}counts-twice +1 10\/10 +· +·$/m);
@@ -71,7 +71,7 @@ test("a toothless kata is told everything that is wrong with it, and where", asy
     "rules-covered README.md rule 3 is cited by no property and no budget",
     "wrongs-killed no-validation.ts wrong/no-validation survives always-true: nothing catches it",
     "wrongs-killed no-validation.ts wrong/no-validation survives budget:never-declared: nothing catches it",
-    "no-dead-weight toothless.spec.ts always-true catches no wrong answer that names it",
+    "unused-properties toothless.spec.ts always-true catches no wrong answer that names it",
     "waivers kata.json the waiver of points (never-there) matches no finding",
   ]);
   for (const { line, fix } of result.findings) {
@@ -98,13 +98,13 @@ test("a wrong answer that never comes back is caught by the property it hangs in
 });
 
 test("nothing to verify is a usage error", async () => {
-  const run = await runCli(awkwardFolder(), ["verify"], env);
+  const run = await runCli(awkwardFolder(), ["author", "verify"], env);
   expect(run).toMatchObject({ code: 2, stdout: "" });
   expect(run.stderr).toContain("--all");
 });
 
 test("--html with several katas says what to do", async () => {
-  const run = await runCli(awkwardFolder(), ["verify", "--all", "--html", "m.html"], env);
+  const run = await runCli(awkwardFolder(), ["author", "verify", "--all", "--html", "m.html"], env);
   expect(run).toMatchObject({ code: 2, stdout: "" });
   expect(run.stderr).toContain("a page shows one kata: name it");
 });

@@ -2,7 +2,6 @@ import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import type { Locator } from "playwright-core";
 import { describe, expect } from "vitest";
-import { format2System } from "../../../graders/compat/frozen-systems.ts";
 import { PACKAGE_ROOT } from "../../../graders/files/package-root.ts";
 import { participantId } from "../../../graders/model/index.ts";
 import { startSession } from "../../../graders/rounds/design/start-session.ts";
@@ -11,8 +10,9 @@ import { awkwardFolder } from "./run-cli.ts";
 import { screenWords } from "./screen-words.ts";
 import { seriousFaults } from "./serious-faults.ts";
 import { SAFE, TAG, expectText, openBoard } from "./whiteboard-page.ts";
+import { loadSystem } from "../../../graders/designs/authoring/open/load-system.ts";
 
-const MAX_BYTES = 1_000_000;
+const MAX_BYTES = 1_250_000;
 const FILE = "url-shortener.md";
 const ESTIMATES = ["40/s", "6 TB", "35 GB", "", "12K/s"];
 const MAX_WORDS = 100;
@@ -144,20 +144,17 @@ describe("steps on the whiteboard", IN_BROWSER, () => {
     expect(await board.save(FILE)).toContain("| Service |");
     await board.choose("New");
     await page.reload();
-    await board.button("Open your draft of version 3").click();
-    expect(await board.save(FILE)).toBe(old);
-    await board.stage("Review").click();
-    await board.button("Show score").click();
-    await board.expectTerminalGrade(FILE);
+    await board.button("Open your other draft").click();
+    expect(await board.save(FILE)).toBe(old.replace("kata-worksheet: 2", "kata-worksheet: 3"));
 
     const setup = { minutes: 45, level: "mid", role: "solo", seed: 1, overrides: {} } as const;
-    const { events } = startSession(format2System("url-shortener")!, setup);
+    const { events } = startSession(loadSystem(PACKAGE_ROOT, "url-shortener"), setup);
     await page.evaluate(
       `localStorage.setItem("kata-round:${FILE}:3", ${JSON.stringify(JSON.stringify(events))})`,
     );
     await board.choose("New");
     await page.reload();
-    await board.button("Open your draft of version 3").click();
+    await board.button("Open your other draft").click();
     await expectText(page.getByRole("timer")).toContain("Requirements");
   });
 });

@@ -6,11 +6,8 @@ import { awkwardFolder, runCli } from "./run-cli.ts";
 
 const dir = awkwardFolder();
 const ODD = "GET /v1/discover?words=";
-const SHEET = readFileSync(
-  join(PACKAGE_ROOT, "graders/fixtures/keyword-worksheet.md"),
-  "utf8",
-).replace(/GET \/v1\/search.*/, ODD);
 const EXAMPLE = readFileSync(join(PACKAGE_ROOT, "templates/worksheets/example.md"), "utf8");
+const SHEET = EXAMPLE.replace(/GET \/v1\/search.*/, ODD);
 const LINE = SHEET.split("\n").indexOf(ODD) + 1;
 const CLAIM = ["--accept", `api.search=${LINE}`, "--by", "Ada"];
 
@@ -22,13 +19,14 @@ const json = async (name: string, text: string, ...options: string[]) =>
   JSON.parse((await grade(name, text, ...options, "--json")).stdout);
 
 test("the report says what was looked for, how to name its line, and how to claim it", async () => {
-  const { stdout } = await grade("a.md", SHEET);
-  expect(stdout).toContain("looked for one like GET /v1/search?q=");
+  const { stdout } = await grade("a.md", SHEET, "--all");
   expect(stdout).toContain("// search: the operation is");
   const denied = await grade(
     "a.md",
     SHEET.replace(ODD, `${ODD}\n// search: the operation is not GET /v1/discover`),
+    "--reveal",
   );
+  expect(denied.stdout).toContain("looked for one like GET /v1/search?q=");
   expect(denied.stdout).toContain(`line ${LINE}: "${ODD}" gets no points of its own`);
   expect(denied.stdout).toContain("--accept api.search=<line>");
 });
@@ -38,26 +36,26 @@ test("a claim has numbers of its own, follows its line, and lapses when the text
   const claimed = await json("b.md", SHEET, ...CLAIM);
   expect(before.claimed).toBeNull();
   expect(claimed.api.points).toBe(before.api.points);
-  // One of five operations, which share 15 points.
-  expect(claimed.claimed.points).toBeCloseTo(before.computed.points + before.matched.points + 3);
+  // One of five operations, which share 10 points.
+  expect(claimed.claimed.points).toBeCloseTo(before.total.points + 2);
 
-  const moved = await grade("b.md", SHEET.replace(ODD, `\n\n  ${ODD}`));
-  expect(moved.stdout).toMatch(/^With disputes +[\d.]+\/85/m);
+  const moved = await grade("b.md", SHEET.replace(ODD, `\n\n  ${ODD}`), "--all");
+  expect(moved.stdout).toMatch(/^With disputes +[\d.]+\/100/m);
   expect(moved.stdout).toContain(`line ${LINE + 2} api.search: "${ODD}"`);
 
-  const changed = await grade("b.md", SHEET.replace(ODD, "GET /v1/health"));
+  const changed = await grade("b.md", SHEET.replace(ODD, "GET /v1/health"), "--all");
   expect(changed.stdout).not.toContain("With disputes");
   expect(changed.stdout).toContain("The override no longer applies");
 });
 
 test("a claim keeps its reason", async () => {
   await grade("reason.md", SHEET, "--accept", `api.search=${LINE}: words=cats: a search`);
-  expect((await grade("reason.md", SHEET)).stdout).toContain("words=cats: a search");
+  expect((await grade("reason.md", SHEET, "--all")).stdout).toContain("words=cats: a search");
 });
 
 test("claims do not change the exit code", async () => {
-  const { computed, matched } = await json("c.md", SHEET);
-  const threshold = String(Math.ceil(((computed.points + matched.points + 0.1) / 85) * 100));
+  const { total } = await json("c.md", SHEET);
+  const threshold = String(Math.ceil(total.points + 0.1));
   const run = await grade("c.md", SHEET, ...CLAIM, "--threshold", threshold, "--json");
   expect(JSON.parse(run.stdout)).toMatchObject({ reached: false, claimed: { reached: true } });
   expect(run.code).toBe(1);
@@ -81,7 +79,7 @@ test("a coach's file holds for every sheet with that line, and has the last word
     "--by",
     "Coach",
   );
-  expect(rejected.claimed.points).toBeCloseTo(own.claimed.points - 3);
+  expect([own.claimed.reached, rejected.claimed.reached]).toEqual([true, false]);
 });
 
 test.each([
@@ -97,9 +95,10 @@ test.each([
 });
 
 test("the page offers a tick for what was missed, and keeps the sheet's text as text", async () => {
-  await grade("e.md", SHEET.replace(ODD, "GET /<script>x</script>"), "--html", "e.html");
+  const missing = `${ODD}\n// search: the operation is not GET /v1/discover\nPUT /<script>x</script>`;
+  await grade("e.md", SHEET.replace(ODD, missing), "--html", "e.html");
   const page = readFileSync(join(dir, "e.html"), "utf8");
-  expect(page).toContain('data-id="api.search" data-gain="3"');
+  expect(page).toContain('data-id="api.search" data-gain="2"');
   expect(page).not.toContain('data-id="api.follow"');
   expect(page).not.toContain("<script>x");
 });

@@ -36,21 +36,6 @@ describe("kata worksheet grade", () => {
     expect(grade("--reject", "api.search").stderr).toMatch(/a\s+pipe\s+has\s+no\s+folder/);
   });
 
-  test("a sheet with one diagram keeps its lines of points, and --no-hints drops its checklist", async () => {
-    const run = await runCli(dir, ["worksheet", "grade", "old.md"]);
-    expect(run).toMatchObject({ code: 0, stderr: "" });
-    expect(run.stdout).toMatch(
-      /^Computed +[\d.]+\/55 +estimates [\d.]+\/35 · diagram [\d.]+\/20$/m,
-    );
-    expect(run.stdout).toMatch(
-      /^Matched by name +[\d.]+\/30 +api [\d.]+\/15 · data model [\d.]+\/15$/m,
-    );
-    expect(run.stdout).toMatch(/^Checklist +- +\d/m);
-    expect(run.stdout).toMatch(/^Not judged +- +problem exploration/m);
-    const bare = await runCli(dir, ["worksheet", "grade", "old.md", "--json", "--no-hints"]);
-    expect(JSON.parse(bare.stdout)).toMatchObject({ design: null, hints: null });
-  });
-
   test("has a help of its own, and takes its options before its name too", async () => {
     const help = async (...words: string[]) => (await runCli(dir, [...words, "--help"])).stdout;
     expect(await help("worksheet")).not.toContain("--threshold");
@@ -104,8 +89,6 @@ describe("kata worksheet grade", () => {
     expect(JSON.parse(run.stdout)).toMatchObject({
       schemaVersion: 1,
       system: "twitter",
-      computed: { points: 80, of: 80 },
-      hints: null,
       reached: true,
     });
     const blank = await runCli(dir, ["worksheet", "grade", "twitter", "--threshold", "0"]);
@@ -114,17 +97,9 @@ describe("kata worksheet grade", () => {
   });
 
   test("a ruling is kept beside the worksheet, with who made it", async () => {
-    const rule = [
-      "worksheet",
-      "grade",
-      "old.md",
-      "--accept",
-      "bottlenecks.celebrity",
-      "--by",
-      "Ada",
-    ];
+    const rule = ["worksheet", "grade", "old.md", "--accept", "api.postTweet=92", "--by", "Ada"];
     const run = await runCli(dir, rule);
-    expect(run.stdout).toMatch(/bottlenecks\.celebrity: accepted by Ada on \d{4}-/);
+    expect(run.stdout).toMatch(/api\.postTweet: [^]*accepted by Ada on \d{4}-/);
     const later = await runCli(dir, ["worksheet", "grade", "old.md"]);
     expect(later.stdout).toContain("accepted by Ada");
     expect(existsSync(file("old.rulings.json"))).toBe(true);
@@ -138,7 +113,7 @@ describe("kata worksheet grade", () => {
       "Ada",
     ]);
     expect(unknown.code).toBe(2);
-    expect(unknown.stderr).toContain("bottlenecks.celebrity");
+    expect(unknown.stderr).toContain("api.postTweet");
   });
 });
 
@@ -160,7 +135,7 @@ describe("what cannot be graded", () => {
     [["folder"], 3, "it is a folder"],
     [["prose.md"], 3, "The front matter is missing"],
     [["empty.md"], 3, "The front matter is missing"],
-    [["binary.md"], 3, "The front matter is missing"],
+    [["binary.md"], 3, "line 1 is not valid UTF-8"],
     [["large.md"], 3, "larger than 1 MB"],
     [["unknown.md"], 2, "Did you mean twitter?"],
     [["path.md"], 2, "There is no worksheet"],

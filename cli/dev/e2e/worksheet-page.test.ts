@@ -1,4 +1,4 @@
-import { mkdirSync, readFileSync, writeFileSync } from "node:fs";
+import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import type { Page } from "playwright-core";
 import { describe, expect } from "vitest";
@@ -8,6 +8,7 @@ import { IN_BROWSER, test } from "./chromium.ts";
 import { awkwardFolder, runCli } from "./run-cli.ts";
 import { seriousFaults } from "./serious-faults.ts";
 import { SAFE, TAG, type WhiteboardPage, expectText, openBoard } from "./whiteboard-page.ts";
+import { writeScaffold } from "../../../graders/designs/authoring/scaffold/write-scaffold.ts";
 
 const read = (...path: string[]): string => readFileSync(join(...path), "utf8");
 
@@ -79,26 +80,19 @@ describe("a worksheet's page", IN_BROWSER, () => {
     expect(await seriousFaults(page)).toEqual([]);
   });
 
-  test("a definition with one diagram is filled, drawn and graded, and its text stays text", async ({
-    page,
-  }) => {
+  test("a definition's text stays text", async ({ page }) => {
     const script = `</title></script><script>window.hit = 1</script>${TAG}`;
-    const definition = read(PACKAGE_ROOT, "graders/fixtures/keyword-definition.json");
+    const file = writeScaffold(folder, "note-keeper", "Notes");
+    const definition = readFileSync(file, "utf8");
     const hostile = definition.replace(/(?<="(?:title|text|prompt)": ")/g, script);
-    mkdirSync(join(folder, "worksheets/systems"), { recursive: true });
-    writeFileSync(join(folder, "worksheets/systems/note-keeper.json"), hostile);
+    writeFileSync(file, hostile);
     await open(page, "note-keeper --for answers");
-    await expectText(page.locator(".picture")).toContain("Note service");
+    await page.locator(".whiteboard").waitFor();
     expect(await page.evaluate(SAFE)).toEqual(["safe", 2]);
     const board = await open(page, "note-keeper");
     const blank = await runCli(folder, ["worksheet", "note-keeper", "--out", "-"]);
     expect(await board.save("note-keeper.md")).toBe(blank.stdout);
-    await board.field("Diagram").fill("flowchart LR\n  A[Phone] --> B[(Notes DB)]");
-    await expectText(page.locator(".picture")).toBe("PhoneNotes DB");
-    await board.button("Run").click();
-    await board.save("note-keeper.md");
-    await board.expectTerminalGrade("note-keeper.md");
-    await page.evaluate("document.querySelector('textarea').removeAttribute('aria-label')");
+    await page.evaluate("document.body.append(document.createElement('textarea'))");
     // Expects only the violation planted above, which proves that axe works on this page.
     expect(await seriousFaults(page)).toEqual([expect.stringMatching(/^label: <textarea/)]);
   });

@@ -1,4 +1,4 @@
-import { cpSync, existsSync, mkdirSync, readFileSync, readdirSync, writeFileSync } from "node:fs";
+import { existsSync, mkdirSync, readFileSync, readdirSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { beforeEach, describe, expect, test } from "vitest";
 import { PACKAGE_ROOT } from "../../../graders/files/package-root.ts";
@@ -244,31 +244,4 @@ describe("a coach's own system", () => {
     expect(graded.stdout).toContain("This design passes: 100 of 100.");
     expect((await kata("new", "note-keeper")).code).toBe(2);
   });
-
-  test("in the old form, with one diagram, is still verified, written and graded", async () => {
-    cpSync(
-      join(PACKAGE_ROOT, "graders/fixtures/keyword-definition.json"),
-      join(folder, "worksheets/systems/note-keeper.json"),
-    );
-    const { code, stdout } = await kata("verify", "note-keeper", "--json");
-    expect([code, JSON.parse(stdout).results]).toMatchObject([
-      0,
-      [{ system: "note-keeper", findings: [], wrongWorksheets: 9 }],
-    ]);
-    await kata("note-keeper");
-    expect(read("worksheets/note-keeper.md")).toMatch(/^kata-worksheet: 1$[^]*slot: diagram/m);
-    await kata("note-keeper", "--for", "answers");
-    const graded = await kata("grade", "worksheets/note-keeper.answers.md");
-    expect(graded.code).toBe(0);
-    expect(graded.stdout).toMatch(/Computed +55\/55/);
-  });
-});
-
-test("a blank sheet has questions to tick only in an earlier edition, and is replaced while untouched", async () => {
-  const written = async (...options: string[]) => {
-    await kata("twitter", "--out", "sheet.md", ...options);
-    return readFileSync(join(folder, "sheet.md"), "utf8").match(/^edition: \d|^## Questions/gm);
-  };
-  expect(await written("--edition", "3")).toEqual(["edition: 3", "## Questions"]);
-  expect(await written()).toEqual(["edition: 5"]);
 });

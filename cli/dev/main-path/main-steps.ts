@@ -48,9 +48,9 @@ export const MAIN_STEPS = {
   },
 
   hunt(candidate: Candidate): string {
-    candidate.kata([EXIT.ok], "hunt", SLUG, "--seed", `${huntSeed()}`);
+    candidate.kata([EXIT.ok], "practice", "hunt", SLUG, "--seed", `${huntSeed()}`);
     candidate.save(HUNT, "hunt.ts");
-    return find(/Found with \d+ calls/, candidate.kata([EXIT.ok], "hunt", SLUG));
+    return find(/Found with \d+ calls/, candidate.kata([EXIT.ok], "practice", "hunt", SLUG));
   },
 
   worksheet(candidate: Candidate): string {

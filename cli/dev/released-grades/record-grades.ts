@@ -1,5 +1,3 @@
-import { existsSync, mkdirSync, readFileSync } from "node:fs";
-import { join } from "node:path";
 import { openSystem } from "../../../graders/designs/authoring/open/open-system.ts";
 import { findSystems } from "../../../graders/designs/task/find-systems.ts";
 import { PACKAGE_ROOT } from "../../../graders/files/package-root.ts";
@@ -9,19 +7,10 @@ import {
   type GradedSheet,
   gradeOf,
   recordFile,
-  RELEASED_GRADES_FOLDER,
 } from "../../../graders/fixtures/released-grades.ts";
 import { sheetsToRecord } from "./sheets-to-record.ts";
 
-/* `node dist/cli/dev/released-grades/record-grades.js`: records this release's designs and their grades. */
-const { version } = JSON.parse(readFileSync(join(PACKAGE_ROOT, "package.json"), "utf8")) as {
-  version: string;
-};
-const folder = join(RELEASED_GRADES_FOLDER, version);
-if (existsSync(folder))
-  throw new Error(`${folder} exists. Raise the version, or delete an unreleased version's folder.`);
-mkdirSync(folder, { recursive: true });
-
+/* `node dist/cli/dev/released-grades/record-grades.js`: replaces the recorded designs and grades with this release's. */
 for (const slug of findSystems(PACKAGE_ROOT).keys()) {
   const system = await openSystem(PACKAGE_ROOT, slug);
   const sheets: GradedSheet[] = [];
@@ -31,6 +20,6 @@ for (const slug of findSystems(PACKAGE_ROOT).keys()) {
       throw new Error(`${slug}: ${name} fails as a sheet. ${grade.findings.join(", ")}`);
     sheets.push({ name, text, ...grade });
   }
-  replaceFile(recordFile(version, slug), formatRecord(sheets));
+  replaceFile(recordFile(slug), formatRecord(sheets));
 }
-process.stdout.write(`Recorded the grades of ${version} in ${folder}.\n`);
+process.stdout.write("Recorded the grades of our designs.\n");

@@ -33,7 +33,7 @@ export function sheetsToRecord(system: System): Map<string, string> {
     const folder = join(PACKAGE_ROOT, "templates/worksheets/systems", system.slug, kind);
     for (const file of filesIn(folder)) {
       const changes = readDefinitionFile(join(folder, file), system.slug);
-      const sized = withSizes(subject, withChanges(unsized, changes, subject.format));
+      const sized = withSizes(subject, withChanges(unsized, changes));
       sheets.set(`${kind}/${file}`, writeDesign(answer, sized));
     }
   }

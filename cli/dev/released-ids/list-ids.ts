@@ -1,10 +1,9 @@
-import type * as Compat from "../../../graders/worksheets/index.ts";
 import type * as Designs from "../../../graders/designs/index.ts";
 import type * as Study from "../../../graders/study/index.ts";
+import { allQuestions } from "../../../graders/designs/task/all-questions.ts";
 
 /** The engine functions that list IDs, from either the current code or a release's. */
-export type Engine = Pick<typeof Compat, "atVersion"> &
-  Pick<typeof Designs, "findSystems" | "messageOf" | "openSystem"> &
+export type Engine = Pick<typeof Designs, "findSystems" | "messageOf" | "openSystem"> &
   Pick<typeof Study, "lessonNames" | "listEstimates" | "listFlaws" | "readCards"> & {
     readonly SAMPLE_DIAGNOSTICS: readonly Designs.Diagnostic[];
     readonly followUpId: (system: string, followUp: FollowUp) => string;
@@ -39,12 +38,9 @@ export async function listIds(engine: Engine, root: string, workspace: string): 
       const owner = followUp.shared === true ? "interview" : slug;
       lines.push(engine.followUpId(owner, followUp).replace("/", " follow-up "));
     }
-    for (const { id } of system.design?.challenges ?? []) lines.push(`${slug} challenge ${id}`);
+    for (const { id } of system.design.challenges ?? []) lines.push(`${slug} challenge ${id}`);
     lines.push(...system.rubric.map(({ id }) => `interview rating ${id}`));
-    // Lists every version, because a worksheet or a mock interview is read with the problem version that it names.
-    for (let version = system.design?.typedSince ?? 1; version <= system.version; version += 1)
-      for (const line of sheetIds(engine.atVersion(system, version)))
-        lines.push(`${slug}@${version} ${line}`);
+    for (const line of sheetIds(system)) lines.push(`${slug} ${line}`);
   }
   return [...new Set(lines)].toSorted();
 }
@@ -57,14 +53,8 @@ function findingFields({ messageOf }: Engine, finding: Designs.Diagnostic): stri
 }
 
 /** The IDs that a worksheet's answers and a mock interview's log refer to. */
-function sheetIds({
-  design,
-  entities,
-  operations,
-  twists,
-  deepDives = [],
-}: Designs.System): string[] {
-  const lines = deepDives.map(({ id }) => `deep-dive ${id}`);
+function sheetIds({ design, entities, operations, twists }: Designs.System): string[] {
+  const lines: string[] = [];
   // A mock interview stores a twist by its index, so the line also includes the values that the twist sets.
   for (const [at, { set }] of twists.entries()) lines.push(`twist ${at} ${JSON.stringify(set)}`);
   for (const { id, name = id, columns } of entities)
@@ -74,8 +64,8 @@ function sheetIds({
     const roles = Object.keys({ ...takes, ...returns, ...renamed });
     lines.push(`operation ${id} ${quotedAs}`, ...roles.map((role) => `essential ${id}/${role}`));
   }
-  lines.push(...Object.keys(design?.requests ?? {}).map((id) => `request ${id}`));
-  for (const [id, { at, options }] of Object.entries(design?.questions ?? {}))
+  lines.push(...Object.keys(design.requests).map((id) => `request ${id}`));
+  for (const [id, { at, options }] of Object.entries(allQuestions(design)))
     for (const [place, option] of options.entries()) {
       const answer = at === undefined ? "abcdef".charAt(place) : option.id;
       lines.push(`answer ${id}/${answer} ${option.consequence === undefined ? "right" : "wrong"}`);

@@ -1,5 +1,4 @@
 import { expect, test } from "vitest";
-import { atVersion } from "../../../graders/worksheets/index.ts";
 import * as designs from "../../../graders/designs/index.ts";
 import { PACKAGE_ROOT } from "../../../graders/files/package-root.ts";
 import { removeParts, rewordSystem } from "../../../graders/fixtures/changed-system.ts";
@@ -16,7 +15,6 @@ const SYSTEMS = designs.findSystems(PACKAGE_ROOT);
 
 const TODAY: Engine = {
   ...designs,
-  atVersion,
   followUpId,
   lessonNames,
   listEstimates,

@@ -245,7 +245,7 @@ describe("stopping and resuming", () => {
 
   test("the model and an assistant never lead at once", async () => {
     const { api, id, workspace, tell } = await opened();
-    const assistant = await Assistant.inProcess(undefined, undefined, workspace.name);
+    const assistant = await Assistant.inProcess(undefined, workspace.name);
     await expect(assistant.call("next_question")).rejects.toThrow("the user's model leads");
     await assistant.call("start_round");
     await expect(tell("Hello.")).rejects.toThrow("gone on");

@@ -7,7 +7,6 @@ import {
   tablesIn,
 } from "../../../graders/designs/index.ts";
 import { diagramTitle, readSteps, withEnds } from "../../../graders/rounds/index.ts";
-import { formatOf } from "../../../graders/worksheets/index.ts";
 import type { DesignLine } from "../../workspace/api/model/opinion.ts";
 import type { GradedDesign } from "../../workspace/designs/graded-design.ts";
 
@@ -41,16 +40,14 @@ function* slotLines({ worksheet }: GradedDesign): Iterable<DesignLine> {
 }
 
 /** Yields an entry for each line of a table, each with the whole table as its text. */
-function* tableLines({ system, sheet }: GradedDesign): Iterable<DesignLine> {
-  if (system.design === undefined) return;
+function* tableLines({ sheet }: GradedDesign): Iterable<DesignLine> {
   const board = readBoard(sheet);
-  const { dialect } = formatOf(system.design);
   for (const table of tablesIn(sheet)) {
     const { line, length } = table.ownPlace;
     const text = fenceBody(sheet, table.ownPlace).replace(/\s+/g, " ").replace(/^ ?- /, "").trim();
     const boxes = board.boxes
       .map(({ name }) => name)
-      .filter((box) => rowsIn(board, box, dialect).some((row) => findTable(sheet, row) === table));
+      .filter((box) => rowsIn(board, box).some((row) => findTable(sheet, row) === table));
     for (let number = line; number < line + length; number += 1)
       yield { number, place: "In your data model", text, boxes };
   }

@@ -58,8 +58,8 @@ export async function secondOpinion(
   });
 }
 
-function untestedChallenges({ definition, worksheet, report, set }: GradedDesign): string {
-  const { lines } = challengeSection(withBasesOfPasses(definition, worksheet, report, set));
+function untestedChallenges({ system, worksheet, report, set }: GradedDesign): string {
+  const { lines } = challengeSection(withBasesOfPasses(system, worksheet, report, set));
   const untested = lines.filter(({ mark }) => mark !== "good");
   return bulletList(
     "## Challenges that kata could not test, or took on the candidate's word",

@@ -39,7 +39,7 @@ export async function translate(
   options: CallOptions<ModelProgress>,
 ): Promise<Translation> {
   const { sheet, words } = said;
-  const session = sessionOfWords({ system: definition, sheet, words });
+  const session = sessionOfWords({ system: definition, words });
   const { system } = session;
   const read = (sent: Translation): { answer: Translation; objection: string | undefined } => {
     const translation = respell(sent, { session, sheet: viewSheet(sheet) });

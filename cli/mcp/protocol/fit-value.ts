@@ -25,7 +25,7 @@ export function fitValue(value: unknown, shape: Shape): unknown {
 }
 
 /** Parses a string as JSON. Returns other values, and invalid JSON, unchanged. */
-export function fromJsonText(value: unknown): unknown {
+function fromJsonText(value: unknown): unknown {
   try {
     return typeof value === "string" ? JSON.parse(value) : value;
   } catch {

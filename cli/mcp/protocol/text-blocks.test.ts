@@ -1,18 +1,5 @@
 import { expect, test } from "vitest";
-import { cutsLongBlocks, textBlocks } from "./text-blocks.ts";
-
-test("only Cline, Codex and VS Code are known to cut long blocks", () => {
-  const known = [
-    "Cline",
-    "@cline/core",
-    "codex-mcp-client",
-    "Visual Studio Code",
-    "Visual Studio Code - Insiders",
-    "Code - OSS",
-  ];
-  const others = ["claude-code", "opencode", "cursor-vscode", "mcp", "decline-bot", "", undefined];
-  expect([...known, ...others].filter((name) => cutsLongBlocks(name))).toEqual(known);
-});
+import { textBlocks } from "./text-blocks.ts";
 
 test("a result that fits is left alone", () => {
   expect(textBlocks("a".repeat(8_000))).toEqual(["a".repeat(8_000)]);

@@ -8,22 +8,8 @@ const END = "(End of the result.)";
 const RESERVED_BYTES = 250;
 
 /**
- * The names of clients that truncate long results. Codex cuts the whole result at about 12 KB, so it needs the note
- * about `read_block`.
- */
-const CUTTING_CLIENTS = /^(?:@?cline\b|codex\b|visual studio code|code - oss|vscodium)/i;
-
-/**
- * Whether a client needs long results split into blocks. Other clients get one block, because a script may read only
- * the first.
- */
-export function cutsLongBlocks(clientName = ""): boolean {
-  return CUTTING_CLIENTS.test(clientName);
-}
-
-/**
  * Splits a result into blocks small enough for every client. A split result has a note on how to fetch any block
- * that the client dropped.
+ * that the client dropped, as Codex does beyond about 12 KB.
  */
 export function textBlocks(text: string): string[] {
   if (Buffer.byteLength(text) <= MAX_BYTES) return [text];

@@ -1,13 +1,11 @@
 import { z } from "zod";
 import {
   gradeWorksheet,
-  adviseOnEdition,
   replayWorksheet,
   reviewWorksheet,
   withBasesOfPasses,
 } from "../../../graders/worksheets/index.ts";
 import {
-  editionNumbered,
   isAsked,
   keyEstimates,
   parseWorksheet,
@@ -32,8 +30,6 @@ import { WhatIf, whatIfText } from "../what-if-text.ts";
 
 const DESCRIPTION =
   "Tests a claim: returns each box's use, the latencies and the cost at peak, in a `whatIf`, or through an `incident` over time.";
-const HOLD_BACK =
-  "These figures could name a failure. Keep them to yourself until the candidate has picked their weakest box or step.";
 const Input = z.strictObject({
   worksheet: WorksheetName,
   whatIf: WhatIf.optional(),
@@ -55,34 +51,30 @@ export const COMPUTE = defineTool({
       const round = await Round.underWay(call);
       requireOwnThinking(round);
       await round.log(askForWeakest(round.session, round.sheet));
-      const isPicking = isAskingWeakest(round.session);
-      // Only the app's model waits for the pick. An MCP client may be a script that needs the figures.
-      if (isPicking && round.session.isInApp)
+      if (isAskingWeakest(round.session))
         return paragraphs("No figures yet: they could name a failure.", questionText(round));
-      const figures = await (incident === undefined
+      return await (incident === undefined
         ? computeRound(round, whatIf)
         : playRound(round, incident));
-      return paragraphs(figures, isPicking && paragraphs(HOLD_BACK, questionText(round)));
     }
     if (incident !== undefined) {
       const seeWhatIsLeft = "To see what is left to do, call compute without `incident`.";
-      return incidentText(own.definition, own.text, incident, { seeWhatIsLeft }).text;
+      return incidentText(own.system, own.text, incident, { seeWhatIsLeft }).text;
     }
     if (whatIf !== undefined) {
       const { text, stakes } = whatIfText(own.system, own.text, whatIf);
       return paragraphs(text, stakes());
     }
     const sheet = parseWorksheet(own.text);
-    const options = { hints: true, threshold: PASS_MARK_PERCENT };
-    const report = gradeWorksheet(own.definition, sheet, options);
-    const advice = adviseOnEdition(own.definition, sheet, report, options);
-    const review = reviewWorksheet(own.definition, sheet, report);
-    const replays = replayWorksheet(own.definition, sheet, report);
+    const options = { threshold: PASS_MARK_PERCENT };
+    const report = gradeWorksheet(own.system, sheet, options);
+    const review = reviewWorksheet(own.system, sheet, report);
+    const replays = replayWorksheet(own.system, sheet, report);
     return worksheetText(
-      withBasesOfPasses(own.definition, sheet, report),
+      withBasesOfPasses(own.system, sheet, report),
       own.path,
       { columns: 100, color: false },
-      { review, advice, replays },
+      { review, replays },
     );
   },
 });
@@ -136,12 +128,10 @@ async function playRound(round: Round, request: z.infer<typeof IncidentInput>): 
 async function computeRound(round: Round, scenario: Scenario | undefined): Promise<string> {
   const { session, sheet } = round;
   const outcome = whatIfText(session.system, sheet.text, scenario ?? {}, session.change?.set);
-  const { design, edition } = gradeNow(session, sheet.text);
-  const { overload } = editionNumbered(edition).thresholds;
+  const { design } = gradeNow(session, sheet.text);
   // Lists only boxes that the candidate sized, since they could copy a size that kata chose.
   const boxes = design?.boxes.filter(({ size }) => size?.isStated !== false) ?? [];
-  const sizes =
-    scenario === undefined && design !== null ? boxLines({ ...design, boxes }, overload) : [];
+  const sizes = scenario === undefined ? boxLines({ ...design, boxes }) : [];
   const text = paragraphs(
     design?.isComputed !== true &&
       "These numbers are partial, until next_question has settled every request.",

@@ -55,23 +55,14 @@ export const DRAW = defineTool({
       await round.log(late);
       return `${correctionText(late)} Revision: ${revisionOf(start)}`;
     }
-    // A call with `revision` is all or nothing. Clients of 0.7.0 always send it, and take any success to mean that
-    // everything is on the board.
-    const isAllOrNothing = revision !== undefined && !session.isInApp;
-    if (isAllLeftOut || (isAllOrNothing && drawn.leftOut.length > 0)) throw refusalOf(drawn);
+    if (isAllLeftOut) throw refusalOf(drawn);
     const earlier = [...session.events];
     // An undo counts as fixing the assistant's mistake, unless it comes with new words from the candidate, who has
     // then changed their mind.
     const wasMisdrawn = isEmpty || correction || wasSaidEarly(session, drawn.drawing.quotes);
     const outcomes = [
       undo && (await takeBack(round, start, wasMisdrawn)),
-      !isEmpty &&
-        (await save(
-          round,
-          drawn,
-          correction || isReplacingMistake(session),
-          revision === undefined,
-        )),
+      !isEmpty && (await save(round, drawn, correction || isReplacingMistake(session))),
       undo &&
         !wasMisdrawn &&
         session.snapshots.size > 0 &&
@@ -141,12 +132,7 @@ function refusalOf({ leftOut }: DrawnDictation): Error {
   return refusal([...reasons].join("; "), [...nextSteps].join("\n"));
 }
 
-async function save(
-  round: Round,
-  drawn: DrawnDictation,
-  isCorrection: boolean,
-  isFromNewClient: boolean,
-): Promise<string> {
+async function save(round: Round, drawn: DrawnDictation, isCorrection: boolean): Promise<string> {
   const { session } = round;
   const { sheet, drawing, accepted } = drawn;
   const unchanged =
@@ -160,7 +146,6 @@ async function save(
     ...drawing,
     revision,
     ...(isCorrection && { isCorrection }),
-    ...(isFromNewClient && { isFromNewClient }),
   } as const;
   await round.log([...(isChange ? [event] : []), ...corrections]);
   return [

@@ -1,10 +1,7 @@
 import { posix } from "node:path";
 import { z } from "zod";
 import {
-  type AssistantOpinion,
   assistantOpinion,
-  checkOpinion,
-  refusal,
   CONCERN_KINDS,
   ownDesign,
   unposedEntries,
@@ -22,7 +19,6 @@ import {
   firstScreenMarkdown,
   workMarkdown,
 } from "../../workspace/rounds/design/debrief-markdown.ts";
-import { partsMarkdown } from "../../workspace/rounds/design/report-markdown.ts";
 import { apiLines } from "../../ui/worksheet/api-lines.ts";
 import { dataModelLines } from "../../ui/worksheet/data-model-lines.ts";
 import { headline } from "../../ui/worksheet/report-line.ts";
@@ -91,10 +87,7 @@ export const FINISH_ROUND = defineTool({
       row: rowMeant(session, it.row),
       reason: it.reason ?? "",
     }));
-    const isEnding = revision === revisionOf(sheet.text) && !session.isDone;
-    const isRubricAlone = hasOpinion && falseClaims === undefined && concerns.length === 0;
-    if (isRubricAlone && !isEnding && !session.isInApp) requireValidRatings(session, ratings);
-    if (isEnding)
+    if (revision === revisionOf(sheet.text) && !session.isDone)
       await round.log([{ kind: "snapshot", of: "final", text: sheet.text }, { kind: "done" }]);
     if (!session.isDone)
       return paragraphs(lastCheck(round), hasOpinion && "Your opinion is not recorded yet.");
@@ -104,17 +97,6 @@ export const FINISH_ROUND = defineTool({
     return await resultText(call, await Round.read(call, id), problems);
   },
 });
-
-/**
- * Refuses a rubric that would not be recorded in full. Clients of 0.7.0 send only a rubric, and take any success to
- * mean that it is in the report.
- * @throws KataError `tool-refused`
- */
-function requireValidRatings(session: Session, ratings: AssistantOpinion["ratings"]): void {
-  const { problems } = checkOpinion(session, { ratings });
-  if (problems.length > 0)
-    throw refusal(problems.join("; "), "Correct these rows, and send the rubric again.");
-}
 
 /** A row can be named by its ID or by its label. */
 function rowMeant({ system: { rubric } }: Session, name: string): string {
@@ -169,8 +151,8 @@ async function resultText(
   problems: readonly string[],
 ): Promise<string> {
   const handedIn = session.snapshots.get("final") ?? sheet.text;
-  const resources = await workspace.rounds.resources({ system: session.setup.system });
-  const debrief = withRating(debriefOf(session, handedIn, resources), session);
+  const { grade, written } = await workspace.rounds.report({ id: stored.id });
+  const debrief = withRating(debriefOf(session, grade), session);
   const isInApp = appRound !== undefined;
   const report =
     !isInApp && `The report, with worked answers: ${posix.dirname(stored.sheetPath)}/report.md`;
@@ -182,10 +164,9 @@ async function resultText(
   if (opinion === undefined)
     return paragraphs(
       `The interview has ended.${isInApp ? "" : " Record no more turns."}`,
-      gradeText(session, handedIn),
-      ...workMarkdown(debrief),
-      ...findingsMarkdown(debrief),
-      ...partsMarkdown(debrief.details.filter(({ title }) => title === "What was found")),
+      // Only an interview that this call has ended, since today's grade of an earlier one may not be its own.
+      stored.state === "open" && gradeText(session, handedIn),
+      ...(written ? [written.page] : [...workMarkdown(debrief), ...findingsMarkdown(debrief)]),
       report,
       leftOut,
       rubricText(ASK_FOR_RUBRIC, session.system.rubric),

@@ -1,6 +1,4 @@
 import { z } from "zod";
-import { hasTypedSteps } from "../../../graders/worksheets/index.ts";
-import type { System } from "../../../graders/designs/index.ts";
 import { DEFAULT_MINUTES } from "../../../graders/records/index.ts";
 import {
   candidateText,
@@ -57,7 +55,6 @@ export const START_ROUND = defineTool({
         "the last interview has ended, but is not recorded yet",
         "Call finish_round first.",
       );
-    requireTypedSteps(session.system);
     if (!session.isReactive)
       throw refusal(
         "the interview under way has a human interviewer",
@@ -118,17 +115,8 @@ async function findOrStart(
 }
 
 /** Starts a mock interview that an assistant can draw in, and returns its ID. */
-export async function startRound({ rounds, designs }: Workspace, setup: NewRound): Promise<string> {
-  requireTypedSteps((await designs.open({ system: setup.system, audience: "candidate" })).system);
+export async function startRound({ rounds }: Workspace, setup: NewRound): Promise<string> {
   return (await rounds.start(setup)).id;
-}
-
-function requireTypedSteps({ slug, design }: System): void {
-  if (!hasTypedSteps(design))
-    throw refusal(
-      `this version of ${slug} has no typed steps to draw`,
-      `The user can hold the interview in a terminal: kata mock --format design --task ${slug}`,
-    );
 }
 
 /** The conversation so far, for an assistant that resumes the round in a new chat. */

@@ -14,6 +14,4 @@ export interface CommandEntry extends Usage {
   readonly subcommands?: readonly CommandEntry[];
   /** Its section in `kata --help`. */
   readonly heading?: string;
-  /** For a hidden alias: the command that replaces it. */
-  readonly replacedBy?: string;
 }

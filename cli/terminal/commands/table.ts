@@ -20,28 +20,14 @@ import {
   ESTIMATES,
   FLAWS,
   HUNT,
-  INTERVIEW,
   MOCK,
   PRACTICE,
   REPAIR,
   TODAYS_DRILLS,
 } from "./practice/usage.ts";
-import { HISTORY, LIST, NEXT, PLAN, STATUS } from "./progress/usage.ts";
+import { HISTORY, LIST, PLAN, STATUS } from "./progress/usage.ts";
 import { COMPLETION, DOCTOR } from "./setup/usage.ts";
-import {
-  DEBUG,
-  GRADE,
-  HINT,
-  REGRADE,
-  REVIEW,
-  SERVE,
-  SHOW,
-  SOLUTION,
-  START,
-  TEST,
-  TRACE,
-  WATCH,
-} from "./solve/usage.ts";
+import { DEBUG, GRADE, HINT, REVIEW, SERVE, SHOW, START, TEST, WATCH } from "./solve/usage.ts";
 
 const solve = [
   { ...OPEN, load: () => import("./open/open-command.ts") },
@@ -110,11 +96,6 @@ const prepare = [
   },
 ] satisfies CommandEntry[];
 
-const sharing = [
-  { ...SHARE, load: () => import("./group/share-command.ts") },
-  { ...COMPARE, load: () => import("./group/compare-command.ts") },
-];
-
 const authoring = [
   { ...NEW, load: () => import("./author/new/new-command.ts") },
   { ...VERIFY, load: () => import("./author/verify/verify-command.ts") },
@@ -126,7 +107,11 @@ const authoring = [
 const more = [
   {
     ...GROUP,
-    subcommands: [{ ...INIT, load: () => import("./group/init-command.ts") }, ...sharing],
+    subcommands: [
+      { ...INIT, load: () => import("./group/init-command.ts") },
+      { ...SHARE, load: () => import("./group/share-command.ts") },
+      { ...COMPARE, load: () => import("./group/compare-command.ts") },
+    ],
   },
   {
     ...CLASS,
@@ -143,31 +128,10 @@ const more = [
   { ...DOCTOR, load: () => import("./setup/doctor-command.ts") },
 ];
 
-/** Old command names that were released. They keep working, but only their own help mentions them. */
-const aliases = [
-  ...exercises.map((entry) => ({ ...entry, replacedBy: `practice ${entry.name}` })),
-  ...sharing.map((entry) => ({ ...entry, replacedBy: `group ${entry.name}` })),
-  ...authoring.map((entry) => ({ ...entry, replacedBy: `author ${entry.name}` })),
-  { ...NEXT, replacedBy: "status", load: () => import("./progress/next-command.ts") },
-  { ...REGRADE, replacedBy: "grade --outdated", load: () => import("./solve/regrade-command.ts") },
-  { ...TRACE, replacedBy: "debug --trace", load: () => import("./solve/trace-command.ts") },
-  {
-    ...SOLUTION,
-    replacedBy: "review --solution",
-    load: () => import("./solve/review/solution-command.ts"),
-  },
-  {
-    ...INTERVIEW,
-    replacedBy: "mock --format design",
-    load: () => import("./practice/mock/interview-command.ts"),
-  },
-];
-
 /** Every command, in the order of the help. A command without a heading is hidden. */
 export const COMMANDS: readonly CommandEntry[] = [
   ...solve.map((entry) => ({ ...entry, heading: "Solve:" })),
   ...prepare.map((entry) => ({ ...entry, heading: "Prepare for the interview:" })),
   ...more.map((entry) => ({ ...entry, heading: "Groups, teaching and setup:" })),
   { ...COMPLETION, load: () => import("./setup/completion-command.ts") },
-  ...aliases,
 ];

@@ -18,12 +18,11 @@ test.each([
   [{ PAGER: "cat" }, undefined],
   [{ TERM: undefined }, undefined],
   [{ TERM: "dumb", PAGER: "more" }, undefined],
-  [{ CI: "true" }, undefined],
 ])("with %o, the pager is %s", (env, command) => {
   expect(pagerFor(TEXT, terminal(env), 24)).toBe(command);
 });
 
-test("never pages into a pipe, or without a keyboard or a size", () => {
+test("never pages into a pipe, or without a size", () => {
   expect(pagerFor(TEXT, { ...terminal(), isTty: false }, 24)).toBeUndefined();
   expect(pagerFor(TEXT, terminal(), undefined)).toBeUndefined();
   expect(pagerFor(TEXT, terminal(), 0)).toBeUndefined();

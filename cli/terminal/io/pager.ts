@@ -3,34 +3,30 @@ import { once } from "node:events";
 import type { CliContext } from "../../context.ts";
 import { isPlain } from "../../ui/text/marks.ts";
 import { rowsOf } from "../../ui/text/rows.ts";
-import { isStartedByHand } from "./started-by-hand.ts";
 
 /** The same pager defaults as git's: keep colors, quit if the text fits, and leave it on the screen. */
 const PAGER_SETTINGS = { LESS: "FRX", LV: "-c" };
 const LESS_OPTIONS = ["-R", "-PsSpace for more, q to quit"];
 const STDIO: StdioOptions = ["pipe", "inherit", "inherit"];
 
-/** Prints a text for reading, through a pager if it is longer than the terminal. A script would hang in one. */
+/** Prints a text for reading, through a pager if it is longer than the terminal. */
 export async function printLong(ctx: CliContext, text: string): Promise<void> {
-  const command = pagerFor(text, ctx, process.stdin.isTTY ? process.stdout.rows : undefined);
+  const command = pagerFor(text, ctx, process.stdout.rows);
   const isShown =
-    command !== undefined &&
-    isStartedByHand() &&
-    (await runPager(command, ctx.withHints?.(text) ?? text, ctx.env));
+    command !== undefined && (await runPager(command, ctx.withHints?.(text) ?? text, ctx.env));
   if (!isShown) ctx.stdout.write(text);
 }
 
 /**
  * The command that pages a text; undefined if the text is simply printed.
- * @param rows of the terminal, if there is one with a keyboard
+ * @param rows of the terminal, if it has a size
  */
 export function pagerFor(
   text: string,
   { env, isTty, columns }: Pick<CliContext, "env" | "isTty" | "columns">,
   rows: number | undefined,
 ): string | undefined {
-  // A pseudo-terminal that a script opens often has no size.
-  if (!isTty || !rows || isPlain() || env["CI"] || env["TERM"] === "dumb") return undefined;
+  if (!isTty || !rows || isPlain() || env["TERM"] === "dumb") return undefined;
   // The shell's prompt takes the last row.
   if (rowsOf(text.trimEnd(), columns) < rows) return undefined;
   // less cannot draw without TERM, which Windows' own consoles do not set.

@@ -7,7 +7,7 @@ import { resolvePacks } from "../../../graders/records/packs/resolve-packs.ts";
 import { startMock } from "../../../graders/rounds/lifecycle/start-mock.ts";
 import { createContext } from "../../context.ts";
 import { runCommandLine } from "../../run-command-line.ts";
-import { followName, followNames, followNoName, lastWorksheet } from "./follow-name.ts";
+import { followName, followNames, lastWorksheet } from "./follow-name.ts";
 
 const home = makeScratchFolder("names");
 afterAll(() => removeScratchFolder(home));
@@ -60,15 +60,12 @@ function workspace(files = [] as string[], packs = [] as string[]) {
   };
 }
 
-test("the commands of 0.6.0 mean the kata, even if only a passing worksheet has its name", async () => {
+test("a name means the kata, even if only a passing worksheet has it", async () => {
   const { kata } = workspace();
   await kata(`worksheet ${NAME} --for answers --out ${SHEET}`);
   const grade = await kata(`grade ${NAME} --json`);
   expect([grade.code, JSON.parse(grade.stdout).error.code]).toEqual([3, "attempt-missing"]);
   expect(grade.stderr).toContain(`kata grade designs/${NAME}`);
-  const unnamed = await kata("grade --json");
-  expect([unnamed.code, JSON.parse(unnamed.stdout).error.code]).toEqual([2, "no-slug"]);
-  expect(unnamed.stderr).toContain(`kata grade designs/${NAME}`);
   for (const [command, text] of [
     ["show", "Contract"],
     ["hint", "Hint 1 of 3"],
@@ -81,8 +78,8 @@ test("the commands of 0.6.0 mean the kata, even if only a passing worksheet has 
   expect(history.katas).toMatchObject([{ kata: NAME }]);
 });
 
-test("designs/<name> means the worksheet, as does no name outside a script's grade", async () => {
-  const { ctx, kata } = workspace();
+test("designs/<name> means the worksheet, as does no name", async () => {
+  const { kata } = workspace();
   await kata(`worksheet ${NAME}`);
   const hint = await kata(`hint designs/${NAME}`);
   expect(hint.stdout).toContain(`Help with the worksheet ${NAME}`);
@@ -93,12 +90,7 @@ test("designs/<name> means the worksheet, as does no name outside a script's gra
   expect((await kata(`show designs/${NAME}`)).stdout).toContain("kata-worksheet:");
   expect((await kata(`history designs/${NAME}`)).stdout).toContain("No mock interview");
   expect((await kata(`review ${NAME}`)).stderr).toContain(`kata worksheet ${NAME} --for answers`);
-  const atTerminal = await followNoName({
-    command: "grade",
-    ctx: { ...ctx, isTty: true },
-    args: {},
-  });
-  expect(atTerminal.instead).toEqual(["worksheet", "grade", NAME]);
+  expect((await kata("grade --json")).stdout).toBe(grade.stdout);
 });
 
 test.each(["grade twitter --json", "grade --json"])(

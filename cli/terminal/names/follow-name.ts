@@ -13,9 +13,7 @@ import { findMeanings, hasSheet, type Meaning, type Meanings } from "./find-mean
 import { kataNote, onlyKata, onlyWorksheet, worksheetNote } from "./other-kind.ts";
 
 /** The commands that continue the user's work. If several packs have a kata of that name, they pick the begun one. */
-const CONTINUES = new Set(
-  "grade hint show open review solution watch test debug serve history".split(" "),
-);
+const CONTINUES = new Set("grade hint show open review watch test debug serve history".split(" "));
 
 /** The commands that also work on a worksheet, each with the options that apply to one. */
 const FOR_BOTH_KINDS: Readonly<Record<string, readonly string[]>> = {
@@ -74,12 +72,6 @@ export async function followName(call: Call, key: string, word: string): Promise
 export async function followNoName(call: Call): Promise<Call> {
   const slug = hasOnlySharedOptions(call) ? await lastWorksheet(call.ctx) : undefined;
   if (slug === undefined) return call;
-  // Does not guess for a script, which may mean the kata with the same name.
-  const isScript = !call.ctx.isTty || call.args["json"] === true;
-  if (call.command === "grade" && isScript && findMeanings(call.ctx, slug).katas.length > 0) {
-    call.ctx.stderr.write(`To grade your worksheet, name it: kata grade designs/${slug}\n`);
-    return call;
-  }
   mention(call, `Using ${slug}, the worksheet that you touched last.`);
   return onWorksheet(call, slug) ?? call;
 }

@@ -39,7 +39,7 @@ export function onlyKata(name: string, { slug, isBegun }: Meaning): KataError {
 function worksheetCommand(command: string, { slug, isBegun }: Meaning): string {
   if (command === "mock") return `kata mock --format design --task ${slug}`;
   if (command === "watch" || command === "open") return `kata open designs/${slug}`;
-  if (command === "review" || command === "solution") return `kata worksheet ${slug} --for answers`;
+  if (command === "review") return `kata worksheet ${slug} --for answers`;
   if (["hint", "show", "history"].includes(command) || (command === "grade" && isBegun))
     return `kata ${command} designs/${slug}`;
   if (command.startsWith("practice")) return `kata practice flaws ${slug}`;

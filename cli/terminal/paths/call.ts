@@ -10,4 +10,4 @@ export interface Call {
 }
 
 /** The commands that also work on the pack around the current folder. */
-export const FOR_AUTHORS = /^(author )?(verify|mistake|docs|where)$/;
+export const FOR_AUTHORS = /^author (verify|mistake|docs|where)$/;

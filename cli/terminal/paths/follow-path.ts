@@ -16,9 +16,7 @@ import { pathOf, readTarget, type Target } from "./read-target.ts";
 import { wrongPath } from "./wrong-path.ts";
 
 /** The commands that use the exact file that a path names. Other commands use only the kata that it belongs to. */
-const ON_THE_FILE = new Set(
-  "grade test watch debug trace serve review solution hint show".split(" "),
-);
+const ON_THE_FILE = new Set("grade test watch debug serve review hint show".split(" "));
 
 /**
  * Rewrites a call whose argument `key` may be a path in place of a kata or a design problem. `grade` with a

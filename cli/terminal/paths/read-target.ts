@@ -1,11 +1,11 @@
 import { existsSync } from "node:fs";
 import { basename, dirname, join, parse, resolve } from "node:path";
-import { readWorksheetFile } from "../../../graders/designs/index.ts";
 import { canonicalPath, isFile, namesIn, statsOf } from "../../../graders/files/index.ts";
 import { readIndex } from "../../../graders/katas/index.ts";
 import { isSlug, KataError, withoutPack } from "../../../graders/model/index.ts";
 import { type KataAtPath, kataAtPath } from "../../../graders/records/index.ts";
 import type { CliContext } from "../../context.ts";
+import { readWorksheetFile } from "../../../graders/worksheets/index.ts";
 
 const LIKE_PATH = /[\\/]|\.(ts|py|md)$/;
 

@@ -90,8 +90,8 @@ function ItemRow(item: Item): ReactNode {
   );
 }
 
-function termsText({ version, edition, set, maximum }: NonNullable<Task["design"]>): string {
+function termsText({ version, set, maximum }: NonNullable<Task["design"]>): string {
   const pairs = Object.entries(set).map(([name, value]) => `${name}=${value}`);
   const changes = pairs.length === 0 ? "" : ` You changed these assumptions: ${pairs.join(", ")}.`;
-  return `Every worksheet is out of ${maximum} points, and was graded by version ${version} of the problem and edition ${edition} of the rules.${changes} A design is tested under load only once all its requests work.`;
+  return `Every worksheet is out of ${maximum} points, and was graded by version ${version} of the problem.${changes} A design is tested under load only once all its requests work.`;
 }

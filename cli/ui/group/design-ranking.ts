@@ -1,16 +1,10 @@
-import { dollars, duration, isOutdated } from "../../../graders/designs/index.ts";
+import { dollars, duration } from "../../../graders/designs/index.ts";
 import { oneLine } from "../../../graders/model/index.ts";
 import type { DesignComparison, DesignStanding } from "../../../graders/study/index.ts";
 import { ellipsize } from "../text/fit.ts";
 import type { Breakdown, Ranking } from "./ranking.ts";
 
-export function designRanking({
-  system,
-  title,
-  edition,
-  standings,
-  identical,
-}: DesignComparison): Ranking {
+export function designRanking({ system, title, standings, identical }: DesignComparison): Ranking {
   return {
     kind: "design",
     task: system,
@@ -30,9 +24,6 @@ export function designRanking({
       }),
     ),
     notes: [
-      ...(isOutdated(edition)
-        ? [`The group's designs are graded by edition ${edition} of the rules.`]
-        : []),
       ...standings.flatMap(({ member, notes }) =>
         notes.length === 0 ? [] : `${member}: ${notes.join(" ")}`,
       ),

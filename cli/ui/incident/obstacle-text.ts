@@ -3,10 +3,8 @@ import { type Obstacle, textOf } from "../../../graders/designs/index.ts";
 /** One front end's wording for the next steps when an incident cannot be played. */
 export interface NextSteps {
   readonly frontEnd: "terminal" | "assistant";
-  /** This and the next two fields are whole sentences. */
+  /** A whole sentence. */
   readonly seeWhatIsLeft: string;
-  readonly upgrade: string;
-  readonly startOver: string;
   /** The name of an option, as it is typed. */
   readonly option: (name: string) => string;
 }
@@ -25,8 +23,6 @@ const NEEDED = {
 export function obstacleText(obstacle: Obstacle, steps: NextSteps): { why: string; next: string } {
   const { frontEnd, seeWhatIsLeft, option } = steps;
   switch (obstacle.kind) {
-    case "oneDiagram":
-      return { why: "this older worksheet has one diagram, and no steps", next: steps.startOver };
     case "unreadable":
       return {
         why: `kata cannot read line ${obstacle.problem.line}`,
@@ -34,11 +30,6 @@ export function obstacleText(obstacle: Obstacle, steps: NextSteps): { why: strin
       };
     case "unfinished":
       return { why: "some requests are missing, or do not work", next: seeWhatIsLeft };
-    case "needsSize":
-      return {
-        why: `the outcome depends on the size of ${obstacle.box}`,
-        next: `The table of boxes needs a size for ${obstacle.box}. ${seeWhatIsLeft}`,
-      };
     case "overloaded":
       return {
         why: `${obstacle.box ?? "the design"} is overloaded even before the failure`,

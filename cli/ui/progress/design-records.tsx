@@ -20,7 +20,7 @@ export function Designs({ designs }: Pick<Progress, "designs">): ReactNode {
     );
   return (
     <RecordTable label="Designs" columns={["Problem", "Result", "Under load", "Last edit"]}>
-      {designs.map(({ name, system, title, state, holdsUp, date }) => (
+      {designs.map(({ name, system, title, state, holdsUp, hasPassed, date }) => (
         <tr key={name}>
           <th scope="row">
             <PageLink to="design" name={name === `${system}.md` ? system : undefined}>
@@ -30,8 +30,8 @@ export function Designs({ designs }: Pick<Progress, "designs">): ReactNode {
           </th>
           <td>{state}</td>
           <td>
-            <span className="pill" data-tone={holdsUp ? "good" : undefined}>
-              {holdsUp ? "Passes" : "Does not pass yet"}
+            <span className="pill" data-tone={hasPassed ? "good" : undefined}>
+              {holdsUp ? "Passes" : hasPassed ? "Passed earlier" : "Does not pass yet"}
             </span>
           </td>
           <td>{date}</td>

@@ -44,9 +44,6 @@ const ON_THE_BOARD = ["Load", "Data", "Diagram", "Boxes", "Asked at a step", "Qu
 /** Headings whose diagrams only the board shows. Their text is kept if the answer has a "High-level design". */
 const DIAGRAMS = ["Requests", "Background jobs"];
 
-/** IDs of the pages that a narrative-style answer has merged into its deep dives. */
-export const MERGED_PAGES: readonly string[] = ["challenges", "decisions"];
-
 const TWISTS = ["Follow-up questions", "Twists"];
 
 /** Table columns to rename, or to drop if undefined. The worksheet's IDs and formulas are of no use to a reader. */

@@ -6,7 +6,6 @@ import {
   type ChallengeVerdict,
   countsByBasis,
   countsByState,
-  isOutdated,
   isTested,
   PASS_MARK_PERCENT,
   statementOf,
@@ -80,12 +79,10 @@ function groundsOf(challenge: ChallengeVerdict): string[] {
   ];
 }
 
-/** The last line of a report: the challenge counts, plus any nonstandard edition, assumptions or threshold. */
+/** The last line of a report: the challenge counts, plus any nonstandard assumptions or threshold. */
 export function countLine(report: WorksheetReport): string | undefined {
-  const { design, reached, edition, overrides, ownAssumptions = [], threshold } = report;
-  if (design === null) return undefined;
+  const { design, reached, overrides, ownAssumptions = [], threshold } = report;
   const terms = [
-    ...(isOutdated(edition) ? [`edition ${edition}`] : []),
     ...Object.entries(overrides).map(([name, value]) => `${name}=${value}`),
     ...ownAssumptions.map((name) => `your own ${name}`),
     ...(threshold === PASS_MARK_PERCENT ? [] : [`threshold ${threshold}%`]),

@@ -6,7 +6,6 @@ import {
   dollars,
   duration,
   type FrontEndName,
-  formatQuantity,
   INTERNET_MS,
   type PathVerdict,
   percent,
@@ -73,31 +72,19 @@ function timeOf({ latencyMs, waitsFor = [] }: PathVerdict): string {
 }
 
 /** A line for each box, by descending utilization. Before any request is traced, it lists only the guessed kinds. */
-export function boxLines(
-  { boxes, weakest, dollarsPerMonth, budget }: DesignVerdict,
-  overloadThreshold: number,
-): ReportLine[] {
+export function boxLines({ boxes, weakest, dollarsPerMonth, budget }: DesignVerdict): ReportLine[] {
   const guessed = boxes.filter(({ isKindGuessed, kind }) => isKindGuessed && kind !== "client");
   const guesses = guessed.map(({ name, kind }) => `${name} = ${kind}`).join(", ");
-  const shown = boxes.filter(
-    ({ use, dollars: cost, requestsPerSecond = 0 }) =>
-      use !== undefined || (cost ?? requestsPerSecond) > 0,
-  );
-  const first =
-    budget === undefined && shown.some(({ size }) => size?.isStated === false)
-      ? `Of the boxes with a stated size, ${weakest?.box} is the first to overload`
-      : `${weakest?.box} is the first box to overload`;
+  const shown = boxes.filter(({ use, dollars: cost = 0 }) => use !== undefined || cost > 0);
   const ofBudget =
     budget === undefined
       ? ""
       : ` Its machines take ${dollars(budget.spentDollars)} of a budget of ${dollars(budget.limitDollars)}.`;
   const growth =
     weakest &&
-    `${first}, at ${Number(weakest.atPeakTimes.toPrecision(2)).toLocaleString("en")} times the peak.`;
+    `${weakest.box} is the first box to overload, at ${Number(weakest.atPeakTimes.toPrecision(2)).toLocaleString("en")} times the peak.`;
   return [
-    ...shown
-      .toSorted((a, b) => (b.use ?? -1) - (a.use ?? -1))
-      .map((box) => boxLine(box, overloadThreshold)),
+    ...shown.toSorted((a, b) => (b.use ?? -1) - (a.use ?? -1)).map(boxLine),
     ...(guesses === ""
       ? []
       : [
@@ -117,25 +104,16 @@ export function boxLines(
   ];
 }
 
-function boxLine(
-  {
-    name,
-    kind,
-    regions,
-    size,
-    use,
-    fullness = 0,
-    requestsPerSecond = 0,
-    dollars: cost,
-    trafficDollars,
-  }: BoxVerdict,
-  overloadThreshold: number,
-): ReportLine {
-  if (cost === undefined)
-    return {
-      mark: "none",
-      text: `${name}: ${kind}, ${formatQuantity(requestsPerSecond, "count")} requests per second, not sized yet`,
-    };
+function boxLine({
+  name,
+  kind,
+  regions,
+  size,
+  use,
+  fullness = 0,
+  dollars: cost = 0,
+  trafficDollars,
+}: BoxVerdict): ReportLine {
   const bill = costText(cost, trafficDollars);
   if (size === undefined || use === undefined)
     return { mark: "none", text: `${name}: ${kind}, ${bill}` };
@@ -156,7 +134,7 @@ function boxLine(
   const worst = kind === "cache" ? use : Math.max(use, fullness);
   const markIfCarried = isStated ? "good" : "none";
   return {
-    mark: worst > overloadThreshold ? "bad" : worst > 1 ? "part" : markIfCarried,
+    mark: worst > 1 ? "bad" : markIfCarried,
     text: `${percent(use)} ${name}: ${kind}, ${machines}${where}${isStated ? "" : " (sized by kata)"}${fullness < 0.01 ? "" : `, ${percent(fullness)} full`}, ${bill}`,
   };
 }

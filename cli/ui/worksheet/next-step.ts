@@ -88,7 +88,7 @@ export function withNextStep(
 
 /** The challenges and their failures, if any challenge has a verdict despite the unreadable lines. */
 function decidedSections(report: WorksheetReport): ReportSection[] {
-  const { challenges = [], checks = [] } = report.design ?? {};
+  const { challenges, checks } = report.design;
   if (!challenges.some(({ state }) => state === "passed" || state === "failed")) return [];
   const lines: ReportLine[] = [];
   for (const finding of checks.flatMap(({ faults }) => faults)) {
@@ -144,7 +144,7 @@ export function isDisputed({ expectations, design }: WorksheetReport, check: str
 
 /** The to-dos without those whose check or challenge is disputed. */
 export function undisputed(report: WorksheetReport, toDo: readonly ListedToDo[]): ListedToDo[] {
-  const { checks = [] } = report.design ?? {};
+  const { checks } = report.design;
   return toDo.filter((item) => {
     const source = checks.find(({ faults }) =>
       faults.some(({ rule, line }) => rule === item.rule && line === item.line),
@@ -191,7 +191,7 @@ function withoutFindings(
 function unreadLines({
   design,
 }: WorksheetReport): { section: SectionId; text: string } | undefined {
-  const { problems = [], questions = [] } = design ?? {};
+  const { problems, questions } = design;
   const proposals = questions.filter(({ kind }) => kind === "proposal");
   if (problems.length > 0)
     return {

@@ -22,7 +22,6 @@ interface GradeOptions {
   readonly file?: string;
   readonly rulings?: string;
   readonly set?: readonly string[];
-  readonly edition?: number;
 }
 
 /**
@@ -121,10 +120,9 @@ function Claim({ item, report, worksheet }: ClaimProps): ReactNode {
   );
 }
 
-function gradeCommand({ file = "", rulings, set = [], edition }: GradeOptions): string {
+function gradeCommand({ file = "", rulings, set = [] }: GradeOptions): string {
   const words = [file];
   if (rulings !== undefined) words.push("--rulings", rulings);
-  if (edition !== undefined) words.push("--edition", `${edition}`);
   for (const assumption of set) words.push("--set", assumption);
   return `kata worksheet grade ${words.map(shellWord).join(" ")}`;
 }

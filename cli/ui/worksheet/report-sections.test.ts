@@ -10,7 +10,7 @@ import { reportSections } from "./report-sections.ts";
 test("a written answer stands alone if we have none beside it", () => {
   const uber = loadSystem(PACKAGE_ROOT, "uber");
   const sheet = parseWorksheet(renderBlank(createVariant(uber)));
-  const report = gradeWorksheet(uber, sheet, { hints: false, threshold: 60 });
+  const report = gradeWorksheet(uber, sheet, { threshold: 60 });
   const prose = [
     { part: "decisions", yours: "Mine.", ours: "Ours." },
     { part: "bottlenecks", yours: "Mine.", ours: "" },

@@ -1,15 +1,12 @@
 import {
   claimedPoints,
-  editionNumbered,
   type FrontEndName,
-  percent,
   type Remark,
   textOf,
   toTenth,
   type WorksheetReport,
 } from "../../../graders/designs/index.ts";
 import { apiLines } from "./api-lines.ts";
-import { checklistLines } from "./checklist-lines.ts";
 import { dataModelLines } from "./data-model-lines.ts";
 import {
   boxLines,
@@ -18,7 +15,6 @@ import {
   requestLines,
   partCheckLines,
 } from "./design-lines.ts";
-import { diagramLines } from "./diagram-lines.ts";
 import { estimateLines, practiceLines } from "./estimate-lines.ts";
 import { proposalLines, ruleQuestionLines } from "./open-question-lines.ts";
 import { type ReportLine, quoted } from "./report-line.ts";
@@ -32,18 +28,14 @@ export type SectionId =
   | "practice"
   | "dataModel"
   | "api"
-  | "diagram"
   | "requests"
   | "boxes"
   | "tests"
   | "questions"
   | "followUps"
   | "prose"
-  | "checklist"
   | "claims"
   | "remarks"
-  | "advice"
-  | "uncountedWords"
   | "notChecked"
   | "toDo"
   | "later"
@@ -69,14 +61,12 @@ export function reportSections(
   withstood: readonly string[] = [],
 ): ReportSection[] {
   const { design } = report;
-  const { overload } = editionNumbered(report.edition).thresholds;
   const problems = section(
     "problems",
     "Errors in reading the worksheet",
     problemLines(report, frontEnd),
   );
   const sections = [
-    ...(design === null ? [problems] : []),
     section("estimates", "Estimates", estimateLines(report, frontEnd)),
     section("practice", "Estimates for practice (no points)", practiceLines(report, frontEnd)),
     section("dataModel", "Data model", [
@@ -87,54 +77,37 @@ export function reportSections(
       ...apiLines(report, frontEnd),
       ...partCheckLines(design, "api", frontEnd),
     ]),
-    ...(design === null
-      ? [section("diagram", "Diagram", diagramLines(report, frontEnd))]
-      : [
-          section(
-            "requests",
-            "Your requests, as kata has read them",
-            report.diagram.isDrawn ? requestLines(design, frontEnd) : [NOT_DRAWN],
-          ),
-          section(
-            "boxes",
-            design.isComputed
-              ? peakTitle(overload)
-              : "Boxes at peak: a partial load until every request works",
-            boxLines(design, overload),
-          ),
-          section("assumptions", "Where your steps are silent", assumptionLines(report, frontEnd)),
-          section(
-            "tests",
-            "Tests under load and failures",
-            eventLines(design, withstood, frontEnd),
-          ),
-          section("questions", "Questions", questionLines(design, frontEnd)),
-          section("followUps", "Follow-ups to answer aloud (no points)", followUpLines(report)),
-          section("prose", "Your written answers beside ours (not scored)", proseLines(report)),
-        ]),
     section(
-      "checklist",
-      "Checklist for the prose (keyword matches, may be wrong)",
-      checklistLines(report),
+      "requests",
+      "Your requests, as kata has read them",
+      report.diagram.isDrawn ? requestLines(design, frontEnd) : [NOT_DRAWN],
     ),
+    section(
+      "boxes",
+      design.isComputed
+        ? "Boxes at peak (with a load over 100%, the design fails)"
+        : "Boxes at peak: a partial load until every request works",
+      boxLines(design),
+    ),
+    section("assumptions", "Where your steps are silent", assumptionLines(report, frontEnd)),
+    section("tests", "Tests under load and failures", eventLines(design, withstood, frontEnd)),
+    section("questions", "Questions", questionLines(design, frontEnd)),
+    section("followUps", "Follow-ups to answer aloud (no points)", followUpLines(report)),
+    section("prose", "Your written answers beside ours (not scored)", proseLines(report)),
     section("claims", "Disputes", claimLines(report)),
     section("remarks", "Notes (no points lost)", remarkLines(report, frontEnd)),
     // These come last so that they stay visible: a design's report is long, and a terminal shows its end.
-    ...(design === null
-      ? []
-      : [
-          section(
-            "proposals",
-            "Unclear lines (grade in a terminal to pick a reading, or copy it into the worksheet)",
-            proposalLines(design),
-          ),
-          section(
-            "stepQuestions",
-            "Open questions (write each answer into its line)",
-            ruleQuestionLines(design),
-          ),
-          problems,
-        ]),
+    section(
+      "proposals",
+      "Unclear lines (grade in a terminal to pick a reading, or copy it into the worksheet)",
+      proposalLines(design),
+    ),
+    section(
+      "stepQuestions",
+      "Open questions (write each answer into its line)",
+      ruleQuestionLines(design),
+    ),
+    problems,
   ];
   return sections
     .map((it) => (hasScore(report) ? it : { ...it, lines: withoutTicks(it.id, it.lines) }))
@@ -143,15 +116,15 @@ export function reportSections(
 
 function assumptionLines({ design }: WorksheetReport, frontEnd: FrontEndName): ReportLine[] {
   // Skip the implied attributes, which the Notes section already lists.
-  const assumptions = design?.assumptions?.filter(({ rule }) => rule !== "attribute-implied") ?? [];
+  const assumptions = design.assumptions?.filter(({ rule }) => rule !== "attribute-implied") ?? [];
   return assumptions.map((it) => ({ mark: "none", line: it.line, text: textOf(it, frontEnd) }));
 }
 
 /** The follow-ups with their model answers. Shown only after a pass, since an answer may give away a fix. */
 function followUpLines({ design, reached }: WorksheetReport): ReportLine[] {
   // Skip a challenge's own question. It is shown with that challenge, and its answer only on request.
-  const ofChallenges = design?.challenges.map(({ toExplain }) => toExplain?.ask) ?? [];
-  const all = reached ? (design?.followUps ?? []) : [];
+  const ofChallenges = design.challenges.map(({ toExplain }) => toExplain?.ask) ?? [];
+  const all = reached ? (design.followUps ?? []) : [];
   const followUps = all.filter(({ ask }) => !ofChallenges.includes(ask));
   return followUps.map(({ ask, answers }) => ({
     mark: "none",
@@ -165,7 +138,7 @@ export function notCheckedSection(
   { design }: WorksheetReport,
   frontEnd: FrontEndName,
 ): ReportSection {
-  const items = design?.notChecked ?? [];
+  const items = design.notChecked ?? [];
   return section(
     "notChecked",
     "Not checked",
@@ -186,12 +159,6 @@ export function withoutTicks(id: SectionId, lines: readonly ReportLine[]): Repor
 
 function section(id: SectionId, title: string, lines: readonly ReportLine[]): ReportSection {
   return { id, title, lines };
-}
-
-function peakTitle(overload: number): string {
-  return overload > 1
-    ? `Boxes at peak (a load over 100% costs points; over ${percent(overload)}, the design fails)`
-    : "Boxes at peak (with a load over 100%, the design fails)";
 }
 
 function proseLines({ prose }: WorksheetReport): ReportLine[] {
@@ -235,7 +202,7 @@ const SLOT_LABELS = new Map([
 ]);
 
 function remarkLines({ remarks, design }: WorksheetReport, frontEnd: FrontEndName): ReportLine[] {
-  const onDesign = (design?.remarks ?? [])
+  const onDesign = (design.remarks ?? [])
     .slice(0, MAX_PROBLEMS)
     .map((it): Remark => ({ ...it, slot: "design" }));
   return [...remarks, ...onDesign].map((remark) => ({
@@ -249,14 +216,11 @@ function remarkLines({ remarks, design }: WorksheetReport, frontEnd: FrontEndNam
 
 const MAX_PROBLEMS = 12;
 
-function problemLines(
-  { problems, diagram, design }: WorksheetReport,
-  frontEnd: FrontEndName,
-): ReportLine[] {
-  const severity = design === null ? "warning" : "error";
-  const all = [...problems, ...diagram.unreadable.map((it) => ({ ...it, severity }))].toSorted(
-    (a, b) => a.line - b.line,
-  );
+function problemLines({ problems, design }: WorksheetReport, frontEnd: FrontEndName): ReportLine[] {
+  const all = [
+    ...problems,
+    ...design.problems.map((it) => ({ ...it, severity: "error" })),
+  ].toSorted((a, b) => a.line - b.line);
   const more = all.length - MAX_PROBLEMS;
   return [
     ...all.slice(0, MAX_PROBLEMS).map((problem): ReportLine => ({

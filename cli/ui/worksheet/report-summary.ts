@@ -1,9 +1,7 @@
 import {
   hasChoices,
-  add,
   CREDIT_WITHOUT_GATES,
   type Part,
-  pointsNeeded,
   type Score,
   statementOf,
   sum,
@@ -19,8 +17,8 @@ export interface ScoreRow {
 }
 
 /** Whether to show a score. A design has none until it passes, since one fix could still move it by forty points. */
-export function hasScore({ design, reached }: WorksheetReport): boolean {
-  return design === null || reached;
+export function hasScore({ reached }: WorksheetReport): boolean {
+  return reached;
 }
 
 /** Says whether a worksheet without a score would pass if its disputes were upheld. */
@@ -50,47 +48,8 @@ export function helpTexts({
   ].filter((it) => it !== false);
 }
 
-/** The points, grouped by how reliable they are. */
-export function scoreRows(report: WorksheetReport): ScoreRow[] {
-  const { computed, matched, estimates, diagram, api, dataModel, claimed, hints, notJudged } =
-    report;
-  const hits = [...(hints?.requirements.hits ?? []), ...(hints?.reasoning.hits ?? [])];
-  const found = hits.filter(({ credit }) => credit === 1).length;
-  if (report.design !== null) return designScoreRows(report);
-  return [
-    {
-      label: "Computed",
-      score: outOf(computed),
-      detail: `estimates ${outOf(estimates)} · diagram ${outOf(diagram)}`,
-    },
-    {
-      label: "Matched by name",
-      score: outOf(matched),
-      detail: `api ${outOf(api)} · data model ${outOf(dataModel)}`,
-    },
-    ...(claimed === null
-      ? []
-      : [
-          {
-            label: "With disputes",
-            score: outOf(claimed),
-            detail: `if your disputes are upheld, the worksheet would ${claimed.reached ? "" : "not "}pass`,
-          },
-        ]),
-    {
-      label: "Checklist",
-      score: "-",
-      detail: hints === null ? "left out" : `${found} of ${hits.length} points found in the prose`,
-    },
-    {
-      label: "Not judged",
-      score: "-",
-      detail: `${notJudged.join(", ").toLowerCase()}: for a person to judge`,
-    },
-  ];
-}
-
-function designScoreRows({
+/** The points of each part. */
+export function scoreRows({
   diagram,
   estimates,
   dataModel,
@@ -104,7 +63,7 @@ function designScoreRows({
   const isCapped =
     toTenth(sum(Object.values(parts).map(({ points }) => points)) - total.points) > 0;
   const gateDetail =
-    design?.missedGates.length === 0
+    design.missedGates.length === 0
       ? ""
       : `at most ${toTenth(CREDIT_WITHOUT_GATES * diagram.of)} until the design passes`;
   return [
@@ -147,7 +106,6 @@ export function verdictText(
   without: readonly ("points" | "openQuestions")[] = [],
 ): string {
   const { design, total } = report;
-  if (design === null) return diagramVerdictText(report);
   const { outcome, reason, openQuestions, thinParts } = designVerdict(report, design);
   return [
     without.includes("points")
@@ -164,19 +122,7 @@ export function verdictText(
 /** Only the outcome, for a page that shows a design's points and findings beside it. */
 export function shortVerdictText(report: WorksheetReport): string {
   const { design } = report;
-  return design === null ? diagramVerdictText(report) : `${designVerdict(report, design).outcome}.`;
-}
-
-function diagramVerdictText(report: WorksheetReport): string {
-  const { computed, matched, threshold, reached, emptyParts } = report;
-  const { points, of } = add(computed, matched);
-  const needed = pointsNeeded(threshold, of);
-  const total = `Computed and matched: ${toTenth(points)} of ${of}.`;
-  const passingScore = `The passing score of ${needed} (${threshold} %)`;
-  if (reached) return `${total} ${passingScore} is reached.`;
-  const parts = `A pass needs something in every part, and nothing counts in: ${emptyParts.map((part) => PART_NAMES[part] ?? part).join(", ")}.`;
-  if (toTenth(points) >= needed) return `${total} That is enough points, but no pass. ${parts}`;
-  return `${total} ${passingScore} is not reached.${emptyParts.length === 0 ? "" : ` ${parts}`}`;
+  return `${designVerdict(report, design).outcome}.`;
 }
 
 /** Names the parts that are too incomplete to pass. A data model can have half of its points and still lack columns. */
@@ -196,14 +142,7 @@ function thinPartsText(
 
 function designVerdict(
   { reached, threshold, emptyParts, diagram, dataModel }: WorksheetReport,
-  {
-    problems,
-    checks,
-    missedGates,
-    credit,
-    questions,
-    requests,
-  }: NonNullable<WorksheetReport["design"]>,
+  { problems, checks, missedGates, credit, questions, requests }: WorksheetReport["design"],
 ): Verdict {
   const faults = checks.flatMap((check) =>
     check.faults.filter(({ isGate }) => isGate).map((it) => ({ ...it, check })),

@@ -26,7 +26,7 @@ export function tipsFor(report: WorksheetReport, extras: ReportExtras, isBrief: 
   );
   if (isBrief && settings.size > 0)
     tips.unshift(`Where your worksheet is silent, kata assumed: ${[...settings].join(", ")}.`);
-  if (extras.isBrief === true && design !== null && diagram.isDrawn)
+  if (extras.isBrief === true && diagram.isDrawn)
     tips.push("For every finding, and how kata read your worksheet, add --all");
   // Before every request works, other things to try would only compete with the next step.
   if (isBrief || design?.isComputed === false) return tips;
@@ -35,7 +35,7 @@ export function tipsFor(report: WorksheetReport, extras: ReportExtras, isBrief: 
     tips.push(
       `Answer the interviewer's question aloud. For a model answer, add --learn ${unexplained.id}`,
     );
-  if (design !== null && report.reached && extras.isFinishedRound !== true)
+  if (report.reached && extras.isFinishedRound !== true)
     tips.push(
       "For a challenge's techniques, trade-off and follow-up, add --learn <id>",
       "To watch your design block a race, a retry or a crash, add --replay all",

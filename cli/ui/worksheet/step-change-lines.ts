@@ -32,7 +32,7 @@ export interface ChangeGroup {
 }
 
 export function readerOf(subject: Subject): SheetReader {
-  return { subject, dialect: subject.format.dialect };
+  return { subject };
 }
 
 export function requestLines(subject: Subject, before: string, after: string): ChangeGroup[] {

@@ -1,12 +1,12 @@
 import { renderBlank } from "../../../graders/worksheets/render-markdown.ts";
-import { createVariant } from "../../../graders/designs/index.ts";
 import { describe, expect, test } from "vitest";
+import { gradeWorksheet, reviewWorksheet } from "../../../graders/worksheets/index.ts";
 import {
-  adviseOnEdition,
-  gradeWorksheet,
-  reviewWorksheet,
-} from "../../../graders/worksheets/index.ts";
-import { countRepair, parseWorksheet, type Ruling } from "../../../graders/designs/index.ts";
+  countRepair,
+  createVariant,
+  parseWorksheet,
+  type Ruling,
+} from "../../../graders/designs/index.ts";
 import { SHORTENER, shortenerSheet } from "../../../graders/fixtures/round-sheets.ts";
 import { sizedShortener } from "../../../graders/fixtures/sized-shortener.ts";
 import { reportPage } from "./report-page.tsx";
@@ -20,11 +20,10 @@ const wordsOf = (page: string) =>
 
 function reportsOf(text: string, isFinishedRound = false, rulings: Ruling[] = []) {
   const sheet = parseWorksheet(text);
-  const options = { hints: false, threshold: 60, rulings };
+  const options = { threshold: 60, rulings };
   const report = gradeWorksheet(SHORTENER, sheet, options);
   const extras = {
     review: reviewWorksheet(SHORTENER, sheet, report),
-    advice: adviseOnEdition(SHORTENER, sheet, report, options),
     isFinishedRound,
   };
   return {
@@ -70,12 +69,6 @@ describe.for(["terminal", "page"] as const)("the %s", (frontEnd) => {
     expect(text).toMatch(/Next step\W*You have disputed/);
   });
 
-  test("has no score in the advice from a newer edition either", () => {
-    const text = reportsOf(sized(1).replace(/^edition: .*\n/m, ""))[frontEnd];
-    expect(text).toContain("Advice from newer rules");
-    expect(text).not.toMatch(SCORE);
-  });
-
   test("lists losses that add up, and kata's help, once the sheet passes", () => {
     const text = reportsOf(countRepair(sized(3)))[frontEnd];
     const score = Number(/passes: ([\d.]+) of 100/.exec(text)![1]);
@@ -109,14 +102,9 @@ test("a dispute in the sheet is shown, and moves the next step on", () => {
   expect(brief).toMatch(/failed \[manyLinks\]\n.*It autoscales[^]*Next step\W*You have disputed/);
 });
 
-test.for([
-  ["edition: 3", "6 of 6 challenges passed (edition 3, viralRps=1K/s)"],
-  ["edition: 1", "6 of 6 challenges passed (edition 1, viralRps=1K/s)"],
-] as const)("with %s, the last line is a count that names what differs", ([edition, count]) => {
-  const { brief } = reportsOf(
-    sizedShortener(9, shortenerSheet({ edition: 3 })).replace(/^edition: .*/m, edition),
-  );
-  expect(brief.trimEnd().split("\n").at(-1)).toBe(count);
+test("the last line is a count that names what differs", () => {
+  const { brief } = reportsOf(sizedShortener(9, shortenerSheet()));
+  expect(brief.trimEnd().split("\n").at(-1)).toMatch(/\(viralRps=1K\/s\)$/);
 });
 
 test("the count names an assumption that the author has changed in the table", () => {
@@ -179,7 +167,7 @@ test.for([2, 3])("the page of a sheet with %i machines has words in place of IDs
 
 test("the page offers no claim for an answer that is right, also before the sheet passes", () => {
   const sheet = parseWorksheet(sized(2));
-  const report = gradeWorksheet(SHORTENER, sheet, { hints: false, threshold: 60 });
+  const report = gradeWorksheet(SHORTENER, sheet, { threshold: 60 });
   const claims = [...reportPage(report, sheet, {}).matchAll(/data-id="(.*?)"/g)].map(
     ([, id]) => id,
   );
@@ -193,15 +181,6 @@ test("an implied attribute is reported once", () => {
   const { terminal } = reportsOf(sized(40).replace("[ttl=0s] 302", "302"));
   expect(terminal.match(/read\s+this\s+step\s+as\s+`without\s+browser\s+caching`/g)).toHaveLength(
     1,
-  );
-});
-
-test("a brief report on a pass has the advice on words that do not count", () => {
-  const words = "302, cached in the browser for 1 year";
-  const sheet = sizedShortener(6, shortenerSheet({ edition: 4 })).replace("| 6 TB", "| 6 GB");
-  const { brief } = reportsOf(sheet.replace("[ttl=0s] 302", words));
-  expect(brief).toMatch(
-    /Advice on words[^]*line \d+: Edition \d[^]*for up to 1 y[^]*design passes/,
   );
 });
 

@@ -1,13 +1,11 @@
 import {
   diagnosticKey,
-  type EditionAdvice,
   type FindingReplay,
   type IncidentResult,
   NO_REVIEW,
   type Review,
   type WorksheetReport,
 } from "../../../graders/designs/index.ts";
-import { adviceSection } from "./advice-section.ts";
 import { challengeSection, countLine } from "./challenge-lines.ts";
 import { withNextStep } from "./next-step.ts";
 import type { ReportLine } from "./report-line.ts";
@@ -27,7 +25,6 @@ import {
   verdictText,
 } from "./report-summary.ts";
 import { lossSection, toDoSection } from "./review-lines.ts";
-import { uncountedWordsSection } from "./uncounted-words-section.ts";
 
 const MAX_REPLAYS = 3;
 /** The sections that show how kata read a worksheet. A brief, scored report keeps only their warnings and failures. */
@@ -43,7 +40,6 @@ const READINGS: readonly SectionId[] = [
 /** What a report says beyond the grade. */
 export interface ReportExtras {
   readonly review?: Review;
-  readonly advice?: EditionAdvice | null;
   readonly replays?: readonly FindingReplay[];
   /** The runs of the failed incidents, by the IDs of their checks. */
   readonly incidents?: ReadonlyMap<string, IncidentResult>;
@@ -67,25 +63,21 @@ interface WholeReport {
 
 /** The contents of a report, for the terminal and for its page. */
 export function wholeReport(report: WorksheetReport, extras: ReportExtras): WholeReport {
-  const { review = NO_REVIEW, advice = null, isFinishedRound = false, isBrief = false } = extras;
+  const { review = NO_REVIEW, isFinishedRound = false, isBrief = false } = extras;
   const isScored = isFinishedRound || hasScore(report);
   const sections = withRuns(reportSections(report, "terminal", review.withstood), extras);
   const notChecked = notCheckedSection(report, "terminal");
   const { details, summary } = isScored
     ? {
-        details: isBrief && report.design !== null ? sections.flatMap(withoutReadings) : sections,
+        details: isBrief ? sections.flatMap(withoutReadings) : sections,
         summary: [notChecked, challengeSection(report), toDoSection(review.toDo, "terminal")],
       }
     : withNextStep(report, review.toDo, sections, notChecked, isBrief);
-  const uncounted = uncountedWordsSection(report, "terminal");
   const losses = lossSection(review.losses, report, "terminal");
-  const showsAdvice = advice !== null && (isScored || !isBrief);
   return {
     scores: isScored ? scoreRows(report) : [],
-    details: [...details, ...(showsAdvice ? [adviceSection(advice, "terminal")] : [])],
-    summary: [...(isScored ? [...summary, uncounted] : [uncounted, ...summary]), losses].filter(
-      ({ lines }) => lines.length > 0,
-    ),
+    details,
+    summary: [...summary, losses].filter(({ lines }) => lines.length > 0),
     verdict: isScored
       ? verdictText(report)
       : `${shortVerdictText(report)} You get a score once the worksheet passes.`,

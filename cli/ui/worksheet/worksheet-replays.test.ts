@@ -18,7 +18,7 @@ test("a report shows a race's replay between the finding and its hint, within 80
     katas: [],
   });
   const sheet = parseWorksheet(answers.replace("seats [guard=state", "seats [guard=check"));
-  const report = gradeWorksheet(system, sheet, { hints: false, threshold: 60 });
+  const report = gradeWorksheet(system, sheet, { threshold: 60 });
   const replays = replayWorksheet(system, sheet, report);
   expect(replays).toMatchObject([{ check: "race", finding: { rule: "lost-update" } }]);
 

@@ -52,7 +52,7 @@ export function worksheetText(
 }
 
 function headLines(
-  { system, edition, overrides, parsed, design }: WorksheetReport,
+  { system, overrides, parsed, design }: WorksheetReport,
   file: string,
   width: number,
   style: Style,
@@ -64,13 +64,12 @@ function headLines(
   const { rows, slots } = parsed;
   return [
     title,
-    `Graded by edition ${edition} of the rules`,
     ...(set.length === 0 ? [] : [wrap(`with ${withoutControls(set.join(", "))}`, width)]),
     ...(design?.isComputed === false
       ? []
       : [
           wrap(
-            `Filled in: ${rows.filled} of ${rows.asked} estimates, ${slots.filled} of ${slots.asked} sections${design === null ? "" : " (requirements, decisions and bottlenecks are not scored)"}`,
+            `Filled in: ${rows.filled} of ${rows.asked} estimates, ${slots.filled} of ${slots.asked} sections (requirements, decisions and bottlenecks are not scored)`,
             width,
           ),
         ]),

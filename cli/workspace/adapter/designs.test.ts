@@ -1,11 +1,7 @@
 import { appendFileSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, test } from "vitest";
-import {
-  changeGroupSettings,
-  type WalkThroughAction,
-  writeGroupEdition,
-} from "../../../graders/study/index.ts";
+import type { WalkThroughAction } from "../../../graders/study/index.ts";
 import { testWorkspace } from "../../dev/e2e/test-workspace.ts";
 import { progressAfter } from "../../ui/walk-through/progress.ts";
 
@@ -76,16 +72,4 @@ test("the list shows a walk-through's progress, and an edited copy is not the us
     state: "new",
     walkThrough: { isBegun: true, stagesDone: 1, stageCount: 6 },
   });
-});
-
-test.each([
-  [3, 3],
-  [4, 5],
-  [5, 5],
-])("for a group of edition %i, a new sheet has edition %i", async (edition, ofSheet) => {
-  const { name: folder, designs } = testWorkspace();
-  changeGroupSettings(folder, { folder });
-  writeGroupEdition(folder, edition);
-  const { markdown } = await designs.open({ system, audience: "candidate" });
-  expect(markdown).toContain(`\nedition: ${ofSheet}\n`);
 });

@@ -1,10 +1,5 @@
 import { z } from "zod";
-import {
-  editionWithTicks,
-  openSystem,
-  systemsInUse,
-  findSystem,
-} from "../../../graders/designs/index.ts";
+import { openSystem, systemsInUse, findSystem } from "../../../graders/designs/index.ts";
 import { skimRecords } from "../../../graders/records/index.ts";
 import {
   DESIGN_SYLLABUS,
@@ -38,10 +33,7 @@ export function localDesigns(ctx: LocalContext): DesignsApi {
     open: checked(Wanted, async ({ system: slug, audience }) => {
       const { defaultSheet } = await import("../designs/default-sheet.ts");
       const system = await openSystem(ctx.cwd, slug);
-      const { groupAsksTicks } = await import("../group/group-asks-ticks.ts");
-      const hasTicks = audience === "candidate" && groupAsksTicks(ctx);
-      const edition = hasTicks ? editionWithTicks(system.design) : undefined;
-      const sheet = await defaultSheet(ctx, system, audience, {}, edition);
+      const sheet = await defaultSheet(ctx, system, audience);
       return pageData(system, audience, sheet);
     }),
     hasTried: checked(OfSystem, async ({ system }) => {
@@ -74,7 +66,7 @@ async function listDesigns({
   const summaries = [...systemsInUse(workspace).values()].map(
     async ({ slug, pack }): Promise<DesignSummary> => {
       const sheet = sheets.find(({ name }) => name === `${slug}.md`);
-      const state = sheet && (sheet.holdsUp ? "holds" : "begun");
+      const state = sheet && (sheet.hasPassed ? "holds" : "begun");
       return {
         slug,
         ...(await describeSystem(workspace, slug)),

@@ -28,9 +28,18 @@ test("a file from Windows keeps its line breaks and its byte order mark", async 
   expect(readFileSync(file, "utf8")).toBe("\uFEFFa\r\nc\r\n");
 });
 
+test("a file in UTF-16 is read, and an edit saves it as UTF-8", async () => {
+  const { files, file } = withSheet(Buffer.from("\uFEFF4 × 10\r\n", "utf16le"));
+  expect(await files.read({ path })).toBe("4 × 10\n");
+  await files.write({ path, text: "5 × 10\n", base: "4 × 10\n" });
+  expect(readFileSync(file, "utf8")).toBe("\uFEFF5 × 10\r\n");
+});
+
 test("another encoding and an oversized text are refused", async () => {
-  const { files } = withSheet(Buffer.from("café", "latin1"));
-  await expect(files.read({ path })).rejects.toThrow("not saved as UTF-8");
+  const { files, file } = withSheet(Buffer.from("café", "latin1"));
+  await expect(files.read({ path })).rejects.toThrow("line 1 is not valid UTF-8");
+  await expect(files.write({ path, text: "new", base: null })).rejects.toThrow("UTF-8");
+  expect(readFileSync(file, "latin1")).toBe("café");
   await expect(
     files.write({ path: "attempts/a/a.ts", text: "é".repeat(250_001), base: null }),
   ).rejects.toThrow("larger than 500 KB");

@@ -55,9 +55,7 @@ export function localRounds(ctx: LocalContext, changes: ChangeWatch): RoundsApi 
     rateAnswer: checked(SelfRating, ({ id, question, made }) =>
       exclusively(({ rateEndedRound }) => rateEndedRound(ctx, id, question, made)),
     ),
-    resources: checked(Setup.pick({ system: true }), ({ system }) =>
-      exclusively(({ roundResources }) => roundResources(ctx, system)),
-    ),
+    report: checked(ById, ({ id }) => exclusively(({ roundReport }) => roundReport(ctx, id))),
     drop: checked(ById, ({ id }) => exclusively(({ dropIfOpen }) => dropIfOpen(ctx, id))),
   };
 }

@@ -5,7 +5,7 @@ import type {
   SessionEvent,
   SessionSetup,
 } from "../../../graders/rounds/index.ts";
-import type { Resources } from "../../../graders/study/index.ts";
+import type { RoundReport } from "../../../graders/study/index.ts";
 import type { Operation } from "./operation.ts";
 
 interface ById {
@@ -72,8 +72,8 @@ export interface RoundsApi {
     ById & { readonly question: string; readonly made: readonly number[] },
     void
   >;
-  /** What the report of an interview on this problem can recommend. */
-  readonly resources: Operation<Pick<SessionSetup, "system">, Resources>;
+  /** What an interview earned when it ended. */
+  readonly report: Operation<ById, RoundReport>;
   /** Abandons the interview in progress. Its files stay. */
   readonly drop: Operation<ById, void>;
 }

@@ -33,11 +33,6 @@ export const COMPUTED = {
   questions: (lesson: string): string => `/computed/questions/${lesson.replace(":", "/")}.json`,
   /** A pack's `CatalogEntry` list. */
   packIndex: (namespace: string): string => `/computed/packs/${namespace}.json`,
-  /**
-   * A problem's definitions for older worksheet formats, `Pick<PageData, "keywordSystem" | "format2System">`.
-   * `shareParts` has replaced the parts that the built-in definition also has.
-   */
-  frozenSystems: (slug: string): string => `/computed/candidate/${slug}.frozen.json`,
 } as const;
 
 export type SystemDescription = Pick<DesignSummary, "title" | "level" | "prompt">;

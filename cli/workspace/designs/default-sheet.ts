@@ -14,12 +14,10 @@ export async function defaultSheet(
   system: System,
   audience: Audience,
   overrides: Overrides = {},
-  edition?: number,
 ): Promise<string> {
   return renderReadable({
     variant: createVariant(system, overrides),
     audience,
-    edition,
     prefix: system.conventions.prefix,
     hints: false,
     katas: await kataRows(ctx, system),

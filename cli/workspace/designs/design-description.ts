@@ -18,7 +18,6 @@ const FINDINGS: ReadonlySet<SectionId> = new Set([
   "estimates",
   "dataModel",
   "api",
-  "diagram",
   "requests",
   "boxes",
   "tests",
@@ -32,10 +31,10 @@ const MARKS: Readonly<Record<string, string>> = { good: "Passes: ", bad: "Fails:
  * @param labelOf what to put before a line of the design, by its number in the sheet
  */
 export function designDescription(
-  { definition, system, sheet, worksheet, report, session, set }: GradedDesign,
+  { system, sheet, worksheet, report, session, set }: GradedDesign,
   labelOf?: (line: number) => string,
 ): string {
-  const { withstood } = reviewWorksheet(definition, worksheet, report, set, {
+  const { withstood } = reviewWorksheet(system, worksheet, report, set, {
     skipsRemedies: true,
   });
   const sections = reportSections(report, "app", withstood).filter(({ id }) => FINDINGS.has(id));

@@ -1,4 +1,6 @@
+import { withReadableLabels, writtenAnswer } from "../../../graders/rounds/index.ts";
 import {
+  allQuestions,
   fenceBody,
   LETTERS,
   lineAt,
@@ -7,7 +9,6 @@ import {
   type System,
   writtenPolicy,
 } from "../../../graders/designs/index.ts";
-import { withReadableLabels, writtenAnswer } from "../../../graders/rounds/index.ts";
 
 /**
  * What the candidate has put on a sheet, without the sheet's own instructions.
@@ -31,14 +32,12 @@ export function designText(
     .map(({ line }) => labeled(lineAt(sheet, line), line));
   const readable = withReadableLabels(system, sheet);
   const policy = writtenPolicy(sheet);
-  const answers = Object.entries(system.design?.questions ?? {}).flatMap(
-    ([id, { ask, options }]) => {
-      const letters = writtenAnswer(sheet, { part: "question", id });
-      return options
-        .filter((_, at) => letters.includes(LETTERS.charAt(at)))
-        .map(({ text }) => `${id}: ${ask} ${text}`);
-    },
-  );
+  const answers = Object.entries(allQuestions(system.design)).flatMap(([id, { ask, options }]) => {
+    const letters = writtenAnswer(sheet, { part: "question", id });
+    return options
+      .filter((_, at) => letters.includes(LETTERS.charAt(at)))
+      .map(({ text }) => `${id}: ${ask} ${text}`);
+  });
   const parts = [
     listed(
       "Numbers:",

@@ -1,18 +1,12 @@
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
-import {
-  editionNumbered,
-  NEWEST_EDITION,
-  NOTATION_FILE,
-  notationOf,
-  parseWorksheet,
-} from "../../../graders/designs/index.ts";
+import { NOTATION_FILE, notationOf } from "../../../graders/designs/index.ts";
 import { createFile, isFile, replaceChosenFile } from "../../../graders/files/index.ts";
 import { matchesChecksum, withChecksum } from "./text-checksum.ts";
 
 /** The file that a blank sheet links to. */
-export function notationFileText(edition: number = NEWEST_EDITION.number): string {
-  return withChecksum(`# How to fill in a worksheet\n\n${notationOf(editionNumbered(edition))}\n`);
+export function notationFileText(): string {
+  return withChecksum(`# How to fill in a worksheet\n\n${notationOf()}\n`);
 }
 
 /**
@@ -22,7 +16,7 @@ export function notationFileText(edition: number = NEWEST_EDITION.number): strin
 export function keepNotationBeside(sheet: string, folder: string): "kept" | "taken" | "unneeded" {
   if (!sheet.includes(`](${NOTATION_FILE})`)) return "unneeded";
   const file = join(folder, NOTATION_FILE);
-  const text = notationFileText(parseWorksheet(sheet).front?.edition);
+  const text = notationFileText();
   if (createFile(file, text)) return "kept";
   const existing = isFile(file) ? readFileSync(file, "utf8") : "";
   if (!matchesChecksum(existing)) return "taken";

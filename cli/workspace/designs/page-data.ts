@@ -1,4 +1,3 @@
-import { format2System, keywordSystem } from "../../../graders/worksheets/index.ts";
 import type { Audience, System } from "../../../graders/designs/index.ts";
 import type { PageData } from "../../ui/worksheet/page-data.ts";
 
@@ -9,7 +8,5 @@ export function pageData(system: System, audience: Audience, markdown: string): 
     file: audience === "candidate" ? `${system.slug}.md` : `${system.slug}.${audience}.md`,
     markdown,
     system,
-    format2System: audience === "candidate" ? format2System(system.slug) : undefined,
-    keywordSystem: audience === "candidate" ? keywordSystem(system.slug) : undefined,
   };
 }

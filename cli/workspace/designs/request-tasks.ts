@@ -12,7 +12,6 @@ import { sheetSubject } from "../../../graders/worksheets/index.ts";
  */
 export function requestTasks(system: System, worksheet: Worksheet, set?: Overrides): string[] {
   const subject = sheetSubject(system, worksheet, set);
-  if (subject === undefined) return [];
   return Object.entries(subject.task.requests).map(
     ([id, { task }]) => `${id}: ${withFigures(task, system, subject.amounts)}`,
   );

@@ -29,7 +29,7 @@ export async function verifyDesignTask(
   // Skips the flaw drills if there are findings already. The drills are edits of the answer, so they would repeat
   // its faults.
   if (result.findings.length > 0) return result;
-  const { findings, remarks } = verifyFlaws(file, readSystem(file), hasLesson);
+  const findings = verifyFlaws(file, readSystem(file), hasLesson);
   const missingIds = findings.length > 0 ? [] : missingFlawIds(file);
-  return { ...result, findings, remarks: [...result.remarks, ...remarks, ...missingIds] };
+  return { ...result, findings, remarks: [...result.remarks, ...missingIds] };
 }

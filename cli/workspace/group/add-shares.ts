@@ -14,7 +14,7 @@ import {
   removeMemberFile,
   type Share,
   shareFilesOf,
-  writeFilePair,
+  writeMemberFile,
 } from "../../../graders/study/index.ts";
 import type { CliContext } from "../../context.ts";
 import { gatherShares, newestShares, sharedAtMs } from "./gather-shares.ts";
@@ -96,7 +96,7 @@ function keep(ctx: CliContext, share: Share): string | undefined {
   if (earlier !== undefined && sharedAtMs(earlier, ctx.now()) > sharedAtMs(share, ctx.now()))
     return `you already have a newer share of ${earlier.as}`;
   try {
-    writeFilePair(file, contentOf(share));
+    writeMemberFile(file, contentOf(share));
     for (const former of formerFiles) removeMemberFile(former);
   } catch (error) {
     throw cannotWrite(file, error);

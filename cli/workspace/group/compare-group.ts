@@ -79,7 +79,6 @@ export async function compareGroup(
   const workspace = findWorkspace(ctx.cwd);
   const { designs, leftOut } = await rankSharedDesigns(workspace, shares, {
     only,
-    groupEdition: gathered.edition,
   });
   const mocks = compareMocks(shares, only);
   const week = compareWeek(gathered.shares, dateOf(ctx.now()));

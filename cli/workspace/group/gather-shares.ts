@@ -1,11 +1,8 @@
-import { dirname } from "node:path";
-import { isFile, warnIfDamaged } from "../../../graders/files/index.ts";
 import { instantOf, KataError, MAX_COUNT } from "../../../graders/model/index.ts";
 import {
   findMemberFiles,
   type Gathered,
   type MemberFile,
-  readGroupEdition,
   readShare,
   type Share,
   shareOfWorkspace,
@@ -31,11 +28,7 @@ export async function gatherShares(ctx: CliContext, paths: readonly string[]): P
     leftOut.push(...read.leftOut);
     if (shares.length > MAX_COUNT.shares) throw tooMany;
   }
-  const folders = new Set(paths.map((path) => (isFile(path) ? dirname(path) : path)));
-  const [edition] = [...folders].flatMap(
-    (it) => warnIfDamaged(ctx, () => readGroupEdition(it)) ?? [],
-  );
-  return { shares, leftOut, edition };
+  return { shares, leftOut };
 }
 
 /**
@@ -48,7 +41,7 @@ export function sharedAtMs({ sharedAt }: Share, now: Date): number {
 }
 
 /** Keeps only the newest share of each member, and lists the others as left out. */
-export function newestShares({ shares, leftOut, edition }: Gathered, now: Date): Gathered {
+export function newestShares({ shares, leftOut }: Gathered, now: Date): Gathered {
   const newest = new Map<string, Share>();
   for (const share of shares) {
     const rival = newest.get(share.as);
@@ -57,7 +50,6 @@ export function newestShares({ shares, leftOut, edition }: Gathered, now: Date):
   const older = shares.filter((share) => newest.get(share.as) !== share);
   return {
     shares: [...newest.values()],
-    edition,
     leftOut: [
       ...leftOut,
       ...older.map((share) => ({

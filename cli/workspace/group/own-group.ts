@@ -66,7 +66,6 @@ export async function readOwnGroup(ctx: CliContext): Promise<OwnGroup> {
       ...(isGone ? [{ file: folder, why: "the group's folder is no longer there" }] : []),
       ...others.leftOut,
     ],
-    edition: found.edition,
     you: own[0]?.as,
     name,
     settings,

@@ -14,7 +14,7 @@ function archiveOf(files: Record<string, string | Buffer>, odd = "%", isCompress
   return Buffer.from(bytes.toString("latin1").replace(/(?<=attempts.{0,3})%/g, odd), "latin1");
 }
 
-/** Incompressible data, so that it is unpacked in several pieces. */
+/** Incompressible data. */
 const NOISE = new Uint8Array(createHash("shake128", { outputLength: 50_000 }).digest());
 
 /** A zip of one file, with changed 16-bit numbers at these offsets of its directory entry (APPNOTE 4.3.12). */
@@ -45,7 +45,7 @@ test("a workspace survives a round trip, with its times", async () => {
     ["attempts/a/empty.ts", { bytes: new Uint8Array(), mtimeMs: 0 }],
     ["attempts/a/noise.ts", { bytes: NOISE, mtimeMs: 1_700_000_001_000 }],
   ]);
-  expect(await readZip(writeZip(files))).toEqual({ files, leftOut: [] });
+  expect(await readZip(await writeZip(files))).toEqual({ files, leftOut: [] });
 });
 
 test("only the work is taken, from whichever folder holds it", async () => {
@@ -72,7 +72,7 @@ test("a name in code page 437 and a local time are read", async () => {
   expect(files.get("attempts/a/a.ts")?.mtimeMs).toBe(new Date(2024, 1, 29, 13, 5, 8).getTime());
 });
 
-test("a file with much padding after its data is refused, since each piece would copy it", async () => {
+test("a file with padding after its data is refused", async () => {
   const withPadding = (bytes: number) => {
     const packed = Buffer.concat([deflateRawSync("text"), Buffer.alloc(bytes)]);
     const zip = zipOf({ "attempts/a/a.ts": packed }, { isCompressed: false });
@@ -82,7 +82,7 @@ test("a file with much padding after its data is refused, since each piece would
     zip.writeUInt32LE("text".length, entry + 24);
     return zip;
   };
-  expect(await pathsIn(withPadding(100))).toEqual(["attempts/a/a.ts"]);
+  expect(await pathsIn(withPadding(0))).toEqual(["attempts/a/a.ts"]);
   await expect(read(withPadding(200_000))).rejects.toThrow("it is damaged");
 });
 

@@ -1,5 +1,5 @@
-import { decodeWorksheet, parseWorksheet } from "../../../graders/designs/index.ts";
-import { MAX_BYTES } from "../../../graders/model/index.ts";
+import { parseWorksheet } from "../../../graders/designs/index.ts";
+import { decodeLossy, MAX_BYTES } from "../../../graders/model/index.ts";
 import {
   findWorkspaces,
   FOLDER_IN_ZIP,
@@ -7,7 +7,8 @@ import {
   provesWorkspace,
   SHEET,
 } from "./find-workspaces.ts";
-import { BadZip, unzip, zip, type ZipFiles } from "./zip-file.ts";
+import { zipFiles } from "./zip-archive.ts";
+import { BadZip, unzip, type ZipFiles } from "./zip-file.ts";
 
 /** By path, relative to the workspace. */
 export type WorkspaceFiles = ZipFiles;
@@ -18,8 +19,11 @@ export interface ZippedWorkspace {
   readonly leftOut: readonly string[];
 }
 
-export function writeZip(files: WorkspaceFiles): Blob {
-  return zip(files, FOLDER_IN_ZIP);
+export async function writeZip(files: WorkspaceFiles): Promise<Blob> {
+  const bytes = await zipFiles(
+    [...files].map(([path, file]) => [`${FOLDER_IN_ZIP}/${path}`, file]),
+  );
+  return new Blob([bytes], { type: "application/zip" });
 }
 
 /** The workspace in a zip, at whatever depth it is. @throws KataError `bad-zip` */
@@ -68,7 +72,7 @@ function holdsWork(files: WorkspaceFiles): boolean {
       ([path, { bytes }]) =>
         SHEET.test(path) &&
         bytes.length <= MAX_BYTES.worksheetFile &&
-        parseWorksheet(decodeWorksheet(Buffer.from(bytes))).front !== undefined,
+        parseWorksheet(decodeLossy(bytes)).front !== undefined,
     )
   );
 }

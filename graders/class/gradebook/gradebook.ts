@@ -23,6 +23,8 @@ export interface Mark {
   readonly kata: string;
   readonly kind: "kata" | "design";
   readonly specHash: string;
+  /** Designs only: the version of kata that gave the mark. Unknown for kata 0.8.0 and earlier. */
+  readonly kataVersion?: string | undefined;
   readonly status: Status;
   /** True if the main rules and the budgets pass. `status` is still `failed` if a minor rule fails. */
   readonly solved: boolean;
@@ -81,7 +83,10 @@ export interface StudentMarks {
 const NOT_ON_ROSTER = "Not on the roster.";
 
 type Student = ClassState["students"][number];
-type Result = Pick<Mark, "status" | "points" | "file" | "report" | "afterRegrade"> & {
+type Result = Pick<
+  Mark,
+  "status" | "points" | "file" | "report" | "afterRegrade" | "kataVersion"
+> & {
   specHash?: string;
   sheet?: SheetGrade;
   note?: string | undefined;
@@ -183,6 +188,7 @@ function markOf(
     kata: slug,
     kind,
     specHash,
+    kataVersion: design?.kataVersion,
     ...result,
     // A passing report stored by an earlier release has no `solved`.
     solved: (hasBudgets || kind === "design") && (status === "passed" || report?.solved === true),

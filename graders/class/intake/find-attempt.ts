@@ -3,6 +3,7 @@ import { definesAll, exportsAll } from "../../katas/catalog/exports-all.ts";
 import { valueExports as stubExports } from "../../katas/catalog/stub-exports.ts";
 import { tokensOf } from "../../katas/catalog/tokens.ts";
 import { attemptName } from "../../model/attempt-names.ts";
+import { decodeLossy } from "../../model/decode-text.ts";
 import { languageOf, LANGUAGES } from "../../model/language.ts";
 import { abbreviateList } from "../abbreviate-list.ts";
 import type { Remark } from "../class-state.ts";
@@ -104,5 +105,5 @@ export function findAttempt(
 
 function textOf(code: StudentFiles, path: string): string {
   const content = code.get(path);
-  return Buffer.isBuffer(content) ? content.toString().replace(/^\uFEFF/, "") : "";
+  return Buffer.isBuffer(content) ? decodeLossy(content) : "";
 }

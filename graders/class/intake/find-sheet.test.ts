@@ -42,6 +42,23 @@ test("finds a sheet in a folder, in the site's zip, or alone under any name", as
   ]);
 });
 
+test("a sheet in another encoding is refused alone, and no draft is graded in its place", async () => {
+  const lastLine = SHEET.split("\n").length;
+  expect(
+    await read({
+      "ada/url-shortener.md": Buffer.concat([Buffer.from(SHEET), Buffer.of(0x92)]),
+      "ada/draft.md": OTHER,
+      "bob.md": Buffer.from(SHEET, "utf16le"),
+      "cy/url-shortener.md": SHEET,
+      "cy/README.md": Buffer.from("café", "latin1"),
+    }),
+  ).toEqual([
+    `ada: refused url-shortener.md: line ${lastLine} is not valid UTF-8; save the file as UTF-8.`,
+    expect.stringMatching(/^bob: refused bob.md: line 1 has zero bytes/),
+    "cy: url-shortener.md",
+  ]);
+});
+
 test("reads a platform's download, and a class that was packed with its folder", async () => {
   const download = zipOf({
     "leeann_101_9001_My design.md": SHEET,

@@ -1,11 +1,16 @@
 import { createHash } from "node:crypto";
 import { posix } from "node:path";
-import { decodeWorksheet } from "../../designs/sheet/document/decode-worksheet.ts";
 import { parseWorksheet, type Worksheet } from "../../designs/sheet/document/parse-worksheet.ts";
 import { isDrawn, NO_DESIGN } from "../../designs/sheet/document/read-design-parts.ts";
 import { rulingsFile } from "../../designs/review/points/rulings-file.ts";
 import { textOf } from "../../designs/review/wording/word.ts";
 import { withLf } from "../../files/line-endings.ts";
+import {
+  decodeText,
+  type EncodingError,
+  encodingErrorOf,
+  skimText,
+} from "../../model/decode-text.ts";
 import { abbreviateList } from "../abbreviate-list.ts";
 import type { Remark } from "../class-state.ts";
 import type { Found } from "./find-attempt.ts";
@@ -16,9 +21,14 @@ const FOR_OTHERS =
   /\.(?:interviewer|reviewer)\.md$|(?:^|\/)worksheets\/(?:walk-throughs|systems)\//;
 const OF_A_ROUND = /(?:^|\/)(?:mocks|interviews)\/[^/]+\//;
 
+/** Returns the text that an earlier run marked for a file in another encoding, if it marked one. */
+export type MarkedText = (content: Buffer) => string | undefined;
+
 interface Sheet extends Worksheet {
   readonly path: string;
   readonly text: string;
+  /** Such a worksheet can still be chosen, so that a draft is not graded in its place. */
+  readonly encodingError: EncodingError | undefined;
 }
 
 interface Unreadable {
@@ -27,11 +37,17 @@ interface Unreadable {
 }
 
 /** Returns a function that finds a student's worksheet for a design problem by its front matter, whatever its name. */
-export function sheetFinder(files: StudentFiles): (system: string) => Found {
+export function sheetFinder(
+  files: StudentFiles,
+  markedText?: MarkedText,
+): (system: string) => Found {
   const all = [...files].flatMap(([path, content]): Sheet | [] => {
     if (typeof content === "string" || !looksLikeSheet(content)) return [];
-    const text = withLf(decodeWorksheet(content));
-    return { ...parseWorksheet(text), path, text };
+    const error = encodingErrorOf(content);
+    const read = error === undefined ? decodeText(content) : markedText?.(content);
+    const encodingError = read === undefined ? error : undefined;
+    const text = withLf(read ?? skimText(content));
+    return { ...parseWorksheet(text), path, text, encodingError };
   });
   return (system) => {
     const own = all.filter((it) => it.front?.system === system && !isOurs(it));
@@ -48,6 +64,8 @@ export function sheetFinder(files: StudentFiles): (system: string) => Found {
           .slice(-1),
       ].find((found) => found.length > 0) ?? [];
     if (sheet === undefined) return whyNone(files, all, own, system);
+    if (sheet.encodingError !== undefined)
+      return { status: "refused", note: `${sheet.path}: ${sheet.encodingError.message}.` };
     const rival = rivals.find(({ text }) => text !== sheet.text);
     if (rival !== undefined) {
       const note = `${sheet.path} and ${rival.path} differ, and either could be meant.`;
@@ -153,8 +171,9 @@ function hasWork({ rows, slots, design = NO_DESIGN }: Worksheet): boolean {
 }
 
 function claimsIn(content: Buffer | string | undefined): string[] {
+  if (!Buffer.isBuffer(content)) return [];
   try {
-    const rulings = JSON.parse(String(content)) as readonly Record<string, unknown>[];
+    const rulings = JSON.parse(decodeText(content)) as readonly Record<string, unknown>[];
     const ids = rulings.filter(({ ruling }) => ruling === "accept").map(({ id }) => String(id));
     return [...new Set(ids)].filter((id) => /^[\w.-]{1,60}$/.test(id));
   } catch {

@@ -12,7 +12,7 @@ import type { ClassDesign } from "../sheets/class-design.ts";
 import type { Entry } from "./entry.ts";
 
 import { findAttempt, type Found, type Wanted } from "./find-attempt.ts";
-import { sheetFinder } from "./find-sheet.ts";
+import { type MarkedText, sheetFinder } from "./find-sheet.ts";
 import { readFolder } from "./read-folder.ts";
 import { CODE_FILES, readStudentFiles } from "./read-student-files.ts";
 import { type Archive, readZip } from "./read-zip.ts";
@@ -39,6 +39,7 @@ export interface SubmissionOptions {
   readonly only?: Identity | undefined;
   /** The encoding of archive file names that are not in Unicode. */
   readonly encoding?: string | undefined;
+  readonly markedText?: MarkedText | undefined;
 }
 
 const GUESSED_NAMES =
@@ -52,7 +53,7 @@ export async function readSubmissions(
   cwd: string,
   source: string,
   katas: readonly Kata[],
-  { designs = [], only, encoding }: SubmissionOptions = {},
+  { designs = [], only, encoding, markedText }: SubmissionOptions = {},
 ): Promise<Submissions> {
   const path = resolve(cwd, source);
   const refuse = (error: unknown): never => {
@@ -81,7 +82,7 @@ export async function readSubmissions(
     for (const { owners, entries } of bundles) {
       const attempts = [
         ...(await findAttempts(entries, wanted, encoding)),
-        ...(await findSheets(entries, designs, encoding)),
+        ...(await findSheets(entries, designs, encoding, markedText)),
       ];
       submissions.push({ owners, attempts: new Map(attempts) });
     }
@@ -119,10 +120,11 @@ async function findSheets(
   entries: readonly Entry[],
   designs: readonly ClassDesign[],
   encoding?: string,
+  markedText?: MarkedText,
 ): Promise<[string, Found][]> {
   if (designs.length === 0) return [];
   const kind = sheetFiles(designs.map(({ system }) => system.slug));
-  const findSheet = sheetFinder(await readStudentFiles(entries, kind, encoding));
+  const findSheet = sheetFinder(await readStudentFiles(entries, kind, encoding), markedText);
   return designs.map(({ slug, system }) => [slug, findSheet(system.slug)]);
 }
 

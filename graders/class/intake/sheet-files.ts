@@ -1,4 +1,4 @@
-import { decodeWorksheet } from "../../designs/sheet/document/decode-worksheet.ts";
+import { skimText } from "../../model/decode-text.ts";
 import { MAX_BYTES } from "../../model/input-limits.ts";
 import type { Entry } from "./entry.ts";
 import type { FileKind } from "./read-student-files.ts";
@@ -22,7 +22,7 @@ export function sheetFiles(systems: readonly string[]): FileKind {
 
 /** Whether the content looks like a worksheet, even one that has lost its front matter. */
 export function looksLikeSheet(content: Buffer): boolean {
-  return /^\W{0,3}(?:kata[-_ ]worksheet\W{0,2}:|<!-- slot:)/im.test(decodeWorksheet(content));
+  return /^\W{0,3}(?:kata[-_ ]worksheet\W{0,2}:|<!-- slot:)/im.test(skimText(content));
 }
 
 /** Marks the worksheets, so that `ada.md` counts as a student's work and `README.md` does not. */

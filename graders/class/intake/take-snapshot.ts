@@ -1,5 +1,6 @@
 import { createHash } from "node:crypto";
 import { posix } from "node:path";
+import { decodeLossy, encodingErrorOf } from "../../model/decode-text.ts";
 import type { StudentFiles } from "./read-student-files.ts";
 
 /** A student's code for one kata, held in memory so that later changes cannot affect it. */
@@ -30,9 +31,8 @@ export function takeSnapshot(code: StudentFiles, entry: string, name: string): T
   for (const path of used) {
     const content = code.get(path) ?? "is missing";
     if (typeof content === "string") return `${path} ${content}.`;
-    // Latin-1 keeps every byte, whatever the file's encoding.
-    const text = content.toString("latin1").replace(IMPORT, (all, start: string, raw: string) => {
-      const source = Buffer.from(raw, "latin1").toString();
+    const written = decodeLossy(content);
+    const text = written.replace(IMPORT, (all, start: string, source: string) => {
       const stem = posix.join(path, "..", source).replace(/\.[jt]s$/, "");
       const wanted = [`${stem}.ts`, `${stem}.d.ts`, `${stem}/index.ts`];
       const exact = wanted.find((it) => code.has(it));
@@ -40,9 +40,11 @@ export function takeSnapshot(code: StudentFiles, entry: string, name: string): T
       if (imported !== undefined) used.add(imported);
       if (imported === undefined || exact !== undefined) return all;
       looseImports.add(`Took ${imported} for the import of ${source}.`);
-      return start + Buffer.from(respell(source, path, imported)).toString("latin1");
+      return start + respell(source, path, imported);
     });
-    found.set(path, Buffer.from(text, "latin1"));
+    // Invalid bytes are kept, so that the grade reports them.
+    const isKept = text === written || encodingErrorOf(content) !== undefined;
+    found.set(path, isKept ? content : Buffer.from(text));
   }
   const root = commonFolder([...used]);
   // Rename the entry file so that identical attempts are graded once, unless another file may

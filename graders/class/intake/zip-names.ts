@@ -1,6 +1,6 @@
 import { isUtf8 } from "node:buffer";
 import yauzl from "yauzl";
-import { decodeAs } from "../decode-text.ts";
+import { decodeLossy } from "../../model/decode-text.ts";
 
 export interface ZipName {
   readonly stored: yauzl.Entry;
@@ -32,7 +32,7 @@ export function zipNames(entries: readonly yauzl.Entry[], encoding?: string): Zi
       return { stored, path, isGuessed };
     };
     if (fromField !== plain || (flags & UTF8_FLAG && isUtf8(raw))) return named(fromField);
-    if (isLegacy) return named(decodeAs(raw, encoding));
+    if (isLegacy) return named(decodeLossy(raw, encoding));
     // Many archivers write UTF-8 without setting the flag.
     if (isUtf8(raw)) return named(raw.toString());
     const guess = yauzl.getFileNameLowLevel(0, raw, [], true);

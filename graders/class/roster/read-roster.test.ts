@@ -19,8 +19,7 @@ test.each<[string, string | Buffer]>([
   ["a byte order mark and CRLF", `\uFEFF${CLEAN.replaceAll("\n", "\r\n")}`],
   ["three kinds of line end", CLEAN.replace("\n", "\r\n").replace(",\n", ",\r")],
   ["UTF-16 and tabs", Buffer.from(`\uFEFF${separatedBy("\t")}`, "utf16le")],
-  ["big-endian UTF-16 without a mark", Buffer.from(CLEAN, "utf16le").swap16()],
-  ["Windows-1252", Buffer.from(CLEAN.replaceAll("Š", "\x8A").replace("’", "\x92"), "latin1")],
+  ["big-endian UTF-16", Buffer.from(`\uFEFF${CLEAN}`, "utf16le").swap16()],
   ["decomposed accents", CLEAN.normalize("NFD")],
   ["a sep= line", `sep=;\n${separatedBy(";")}`],
   ["semicolons, without quotes", separatedBy(";").replaceAll('"', "")],
@@ -81,13 +80,17 @@ test("repeated and nameless lines, and unused times, are noted", () => {
   expect(timeNotes).toEqual([expect.stringContaining('not used: "Abgabe", "Extra days".')]);
 });
 
-test("another encoding can be named, and a guess is noted", () => {
+test("another encoding can be named, and is never guessed", () => {
   const bytes = Buffer.from("student\n\x94\x5c\x93\x6f", "latin1");
   expect(read(bytes, "shift_jis")).toMatchObject({
     roster: [{ student: "能登" }],
     rosterNotes: [],
   });
-  expect(read(bytes).rosterNotes).toEqual([expect.stringContaining("--encoding")]);
+  expect(() => read(bytes)).toThrow(/line 2 is not valid UTF-8; save it as .*--encoding/);
+  expect(read(CLEAN, "shift_jis").roster).toEqual(read(CLEAN).roster);
+  const unmarked = Buffer.from(CLEAN, "utf16le").swap16();
+  expect(() => read(unmarked)).toThrow("line 1 has zero bytes");
+  expect(read(unmarked, "utf-16be").roster).toEqual(read(CLEAN).roster);
 });
 
 test("points are read in any locale", () => {

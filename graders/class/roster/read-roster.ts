@@ -1,11 +1,11 @@
 import { isDeepStrictEqual } from "node:util";
 import { describeFileError } from "../../files/describe-file-error.ts";
 import { readInput } from "../../files/read-input.ts";
+import { decodeText, encodingErrorOf } from "../../model/decode-text.ts";
 import { MAX_BYTES } from "../../model/input-limits.ts";
 import { KataError } from "../../model/kata-error.ts";
 import { abbreviateList } from "../abbreviate-list.ts";
 import type { RosterLine, Rules } from "../class-state.ts";
-import { decodeAs, unicodeEncodingOf, USUAL_ENCODING } from "../decode-text.ts";
 import { canvasAssignments, isPointsRow } from "./canvas-assignments.ts";
 import { Columns, type Fact, HEADINGS, isKnownHeading } from "./columns.ts";
 import { readTable, type Row, type Table } from "./read-table.ts";
@@ -47,8 +47,7 @@ export function readRoster(path: string, shownAs: string, options: RosterOptions
 export function parseRoster(bytes: Buffer, { katas, encoding }: RosterOptions): Roster {
   if (WORKBOOK.test(bytes.toString("hex", 0, 4)))
     throw new Error("it is a workbook or an archive; save the spreadsheet as CSV");
-  const known = unicodeEncodingOf(bytes) ?? encoding;
-  const table = readTable(decodeAs(bytes, known ?? USUAL_ENCODING), isKnownHeading);
+  const table = readTable(decodeRoster(bytes, encoding), isKnownHeading);
   const columns = new Columns(table);
   if (!NAMING.some((fact) => columns.has(...HEADINGS[fact]))) {
     const found = table.headings.filter(Boolean).map((heading) => `"${heading.slice(0, 60)}"`);
@@ -76,12 +75,20 @@ export function parseRoster(bytes: Buffer, { katas, encoding }: RosterOptions): 
   if (lines.length === 0) throw new Error("it has no student below its headings");
   const { roster, repeated } = withoutRepeats(lines);
   const rosterNotes = [
-    known === undefined &&
-      "The roster is not in Unicode, and was read as Windows-1252. If names look wrong, add --encoding.",
     repeated.length > 0 && `On the roster twice, and counted once: ${abbreviateList(repeated)}.`,
     nameless.length > 0 && `Lines of the roster that name no student: ${abbreviateList(nameless)}.`,
   ].filter((note) => note !== false);
   return { roster, assignments, rosterNotes, timeNotes: times.notes(platform !== undefined) };
+}
+
+function decodeRoster(bytes: Buffer, encoding: string | undefined): string {
+  const error = encodingErrorOf(bytes);
+  if (error === undefined) return decodeText(bytes);
+  // The option also applies to the names in a zip, so a roster in Unicode ignores it.
+  if (encoding !== undefined) return decodeText(bytes, encoding);
+  throw new Error(
+    `line ${error.line} ${error.why}; save it as "CSV UTF-8", or name its encoding, as in --encoding windows-1252`,
+  );
 }
 
 function platformOf({ rows }: Table, columns: Columns): Platform {

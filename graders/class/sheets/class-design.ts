@@ -22,7 +22,6 @@ export interface ClassDesign {
   readonly set: Overrides;
   /** The teacher's overrides. A student's own disputes never count. */
   readonly rulings: readonly Ruling[];
-  readonly edition: number;
   readonly maximum: number;
   /** A hash of everything that determines a grade, except the worksheet. */
   readonly hash: string;
@@ -35,17 +34,14 @@ export function classDesign(
   original: System,
   set: Overrides = {},
   allRulings: readonly Ruling[] = [],
-  lastEdition = Infinity,
 ): ClassDesign {
   const assumptions = Object.entries(original.assumptions).map(
     ([id, assumption]) => [id, { ...assumption, value: set[id] ?? assumption.value }] as const,
   );
   const system = { ...original, assumptions: Object.fromEntries(assumptions) };
   const rulings = allRulings.filter((ruling) => ruling.system === system.slug);
-  const { edition, total } = gradeOnEqualTerms(system, renderBlank(createVariant(system)), {
-    lastEdition,
-  }).report;
-  const hash = shortHash([packageVersion(), edition, system, rulings]);
+  const { total } = gradeOnEqualTerms(system, renderBlank(createVariant(system))).report;
+  const hash = shortHash([packageVersion(), system, rulings]);
   const definitionHash =
     source.origin === "built-in"
       ? BUILT_IN
@@ -58,7 +54,6 @@ export function classDesign(
     original,
     set,
     rulings,
-    edition,
     maximum: total.of,
     hash,
     definitionHash,

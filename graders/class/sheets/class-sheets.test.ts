@@ -17,17 +17,10 @@ const NO_REPLICA = OURS.replace("| URL store | kv |  | 2 | 3 |", "| URL store | 
 const grade = (text: string, design: ClassDesign = SHORTENER) =>
   gradeClassSheet(design, text, () => ({ verdict: "", scores: [], sections: [] }));
 
-test("in edition 3, our answer has full points, some of them for ticks, and no note", () => {
-  const [ticked, design] = [answerSheet({}, 3), shortenerWith({}, [], 3)];
-  const { parts, ...rest } = grade(ticked, design);
+test("our answer has full points, and no note", () => {
+  const { parts, ...rest } = grade(OURS);
   expect(rest).toMatchObject({ status: "passed", points: 100, notes: [], remarks: [] });
   expect(parts).toMatchObject({ design: 60, estimates: 20, api: 10, dataModel: 10 });
-  const unticked = grade(
-    ticked.replaceAll("- [x]", "- [ ]").replace("-> 302", "-> 301 or 302"),
-    design,
-  ).parts;
-  expect(unticked.tickedAnswers).toBe(0);
-  expect(parts.tickedAnswers).toBeGreaterThan(5);
 });
 
 test("a failed check is recorded with its finding, and without lines from our answer", () => {
@@ -51,7 +44,7 @@ test("a smaller load gains nothing, and the note gives the points that its autho
 test("the teacher's assumptions hold for everybody", () => {
   const design = shortenerWith(SMALL);
   expect(grade(answerSheet(SMALL), design)).toMatchObject({ points: 100, notes: [] });
-  const options = { hints: false, threshold: 60, set: SMALL };
+  const options = { threshold: 60, set: SMALL };
   const { total } = gradeWorksheet(SHORTENER.system, parseWorksheet(OURS), options);
   expect(total.points).toBeLessThan(100);
   expect(grade(OURS, design).points).toBeCloseTo(total.points, 0);
@@ -66,11 +59,11 @@ test("a sheet gains nothing by calling itself partial", () => {
   expect(partial.notes.join(" ")).toContain("graded as the whole problem");
 });
 
-test("a sheet of an older format has no points that count", () => {
+test("a sheet of an older format is graded like any other", () => {
   const old = readFileSync(join(PACKAGE_ROOT, "graders/fixtures/format-2-worksheet.md"), "utf8");
-  const { status, notes } = grade(old.replace(/^system: .*/m, "system: url-shortener"));
-  expect(status).toBe("incomparable");
-  expect(notes.join(" ")).toContain("older format");
+  const { status, parts } = grade(old.replace(/^system: .*/m, "system: url-shortener"));
+  expect(status).toBe("failed");
+  expect(parts.design).toBeLessThan(60);
 });
 
 test("the teacher's ruling changes the grade of sheets that have its line", () => {
@@ -110,8 +103,4 @@ test("finds our answer, and a copy with other names, but not another design", ()
     "ada, the model answer: identical",
     "bob, cy: renamed",
   ]);
-});
-
-test("a new sheet in a class of edition 3 is told how to get that edition's questions", () => {
-  expect(grade(OURS, shortenerWith({}, [], 3)).notes.join()).toContain("url-shortener --edition 3");
 });

@@ -3,8 +3,12 @@ import { BUILT_IN, type ClassState, type ClassTask } from "../class-state.ts";
 import { earlierKeys, earlierTasksAfter } from "./earlier-grades.ts";
 
 function task(specHash: string, definitionHash?: string, version = 1) {
-  const design = { system: "chat", version, edition: 3, set: {}, maximum: 100, definitionHash };
+  const design = { system: "chat", version, set: {}, maximum: 100, definitionHash };
   return { slug: "designs/chat", specHash, isAdvisory: false, design };
+}
+
+function withEdition(stored: ReturnType<typeof task>, edition = 4) {
+  return { ...stored, design: { ...stored.design, edition } };
 }
 
 /** The runs whose grades the last run would keep. */
@@ -17,6 +21,21 @@ function keptAfter(runs: ClassTask[]) {
 
 test.each([
   ["two upgrades", [task("a"), task("b", "x"), task("b", "x"), task("c", "x")], ["a", "b"]],
+  [
+    "an upgrade from a class with an edition",
+    [withEdition(task("a", BUILT_IN)), task("b", BUILT_IN)],
+    ["a"],
+  ],
+  [
+    "a teacher's change of the edition, which gave new marks, and then upgrades",
+    [
+      withEdition(task("a", BUILT_IN), 2),
+      withEdition(task("b", BUILT_IN), 3),
+      task("c", BUILT_IN),
+      task("d", BUILT_IN),
+    ],
+    ["b", "c"],
+  ],
   ["a new version of our task", [task("a"), task("b", BUILT_IN, 2)], ["a"]],
   ["a new version of the teacher's task", [task("a"), task("b", "x", 2)], []],
   ["an upgrade, and then the teacher's edit", [task("a"), task("b", "x"), task("c", "y")], []],

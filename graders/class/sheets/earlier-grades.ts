@@ -26,7 +26,8 @@ export function earlierTasksAfter(
   tasks: readonly ClassTask[],
   isRegrade: boolean,
 ): ClassTask[] {
-  const { earlierTasks = [], katas = [] } = previous ?? {};
+  const { katas = [] } = previous ?? {};
+  const earlierTasks = previous === undefined ? [] : earlierTasksOf(previous);
   const replaced = katas.filter(({ specHash }) =>
     [...earlierTasks, ...tasks].every((task) => task.specHash !== specHash),
   );
@@ -44,16 +45,45 @@ export function earlierTasksAfter(
   return remembered;
 }
 
+/**
+ * The earlier tasks whose grades still count. Up to kata 0.8.0, a teacher could change a class's edition of the rules,
+ * which replaced its marks, so only those of the last edition count.
+ */
+function earlierTasksOf({ earlierTasks = [], katas }: ClassState): ClassTask[] {
+  const lastEdition = (slug: string): number | undefined =>
+    [...earlierTasks, ...katas].findLast(
+      (it) => it.slug === slug && it.design?.edition !== undefined,
+    )?.design?.edition;
+  return earlierTasks.filter(
+    ({ slug, design }) => design?.edition === undefined || design.edition === lastEdition(slug),
+  );
+}
+
+/** A design problem as earlier runs with the same settings graded it, oldest first. */
+export function earlierRuns(state: ClassState, task: ClassTask): ClassTask[] {
+  return earlierTasksOf(state).filter((earlier) =>
+    isDeepStrictEqual(termsOf(earlier), termsOf(task)),
+  );
+}
+
+/** Which run gave a grade. The version is unknown for kata 0.8.0 and earlier. */
+interface GradedBy {
+  readonly specHash: string;
+  readonly kataVersion: string | undefined;
+}
+
 /** The keys under which earlier runs with the same settings would have stored this worksheet's grade, oldest first. */
 export function earlierKeys(
-  { earlierTasks = [] }: ClassState,
+  state: ClassState,
   task: ClassTask,
   text: string,
-): { key: string; specHash: string }[] {
+): ({ key: string } & GradedBy)[] {
   const textHash = createHash("sha256").update(text).digest("hex");
-  return earlierTasks
-    .filter((earlier) => isDeepStrictEqual(termsOf(earlier), termsOf(task)))
-    .map(({ slug, specHash }) => ({ key: gradeKey(slug, [specHash], textHash), specHash }));
+  return earlierRuns(state, task).map(({ slug, specHash, design }) => ({
+    key: gradeKey(slug, [specHash], textHash),
+    specHash,
+    kataVersion: design?.kataVersion,
+  }));
 }
 
 /** The stored grade to use instead of `current`: the worksheet's oldest grade with the same settings and overrides. */
@@ -62,18 +92,18 @@ export function keptGrade(
   task: ClassTask,
   current: SheetGrade,
   results: ResultsFolder,
-): { sheet: SheetGrade; specHash: string } | undefined {
-  for (const { key, specHash } of earlierKeys(state, task, current.text)) {
+): ({ sheet: SheetGrade } & GradedBy) | undefined {
+  for (const { key, ...gradedBy } of earlierKeys(state, task, current.text)) {
     const sheet = finalSheetGrade(results.readSheetOutcome(key));
     if (sheet === undefined || sheet.status === "incomparable") continue;
-    if (isDeepStrictEqual(rulingsOn(sheet), rulingsOn(current))) return { sheet, specHash };
+    if (isDeepStrictEqual(rulingsOn(sheet), rulingsOn(current))) return { sheet, ...gradedBy };
   }
   return undefined;
 }
 
 /** The settings that the teacher chose for a design problem. */
 function termsOf({ slug, design }: ClassTask): unknown[] {
-  return [slug, design?.definitionHash, design?.edition, { ...design?.set }];
+  return [slug, design?.definitionHash, { ...design?.set }];
 }
 
 export function rulingsOn({ report }: SheetGrade): Map<string, string> {

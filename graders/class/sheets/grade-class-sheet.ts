@@ -16,7 +16,7 @@ import type { SheetCheck, SheetFeedback, SheetGrade } from "./sheet-grade.ts";
 
 export type WordFeedback = (report: WorksheetReport, review: Review) => SheetFeedback;
 
-const OPTIONS = { hints: false, threshold: PASS_MARK_PERCENT };
+const OPTIONS = { threshold: PASS_MARK_PERCENT };
 
 const NOTES = {
   asWritten: (points: number): string => `On its own terms, it would have ${points} points.`,
@@ -36,7 +36,7 @@ const NOTES = {
 export function gradeClassSheet(design: ClassDesign, text: string, word: WordFeedback): SheetGrade {
   const { system, rulings } = design;
   const written = parseWorksheet(text);
-  const equal = gradeOnEqualTerms(system, text, { lastEdition: design.edition });
+  const equal = gradeOnEqualTerms(system, text);
   const worksheet = parseWorksheet(equal.sheet);
   const graded =
     rulings.length === 0

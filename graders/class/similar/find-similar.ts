@@ -4,6 +4,7 @@ import { specFiles } from "../../katas/catalog/families.ts";
 import { inLanguage } from "../../katas/catalog/in-language.ts";
 import { modulesIn } from "../../katas/catalog/paths.ts";
 import { withSlashes } from "../../files/canonical-path.ts";
+import { decodeLossy } from "../../model/decode-text.ts";
 import type { Kata } from "../../model/kata.ts";
 import { type Language, languageOf } from "../../model/language.ts";
 import type { SimilarPair } from "../class-state.ts";
@@ -30,7 +31,7 @@ export function findSimilar(
     .filter((file) => languageOf(file) === language && existsSync(file))
     .map((file) => ({
       student: withSlashes(relative(kata.root, file)),
-      shape: shapeOf(readFileSync(file, "utf8")),
+      shape: shapeOf(decodeLossy(readFileSync(file))),
     }));
   return closestPairs(kata.slug, students, published, likeness);
 }

@@ -11,7 +11,6 @@ const HEAVY = "API->>DB: write rows\nAPI->>Worker: work resize";
 
 /** A design whose `resize` work keeps `workers` machines busy. The reference design has no such work. */
 const busy = (workers: number, box = "Worker | worker"): Toy => ({
-  edition: 4,
   box,
   put: HEAVY,
   task: {
@@ -21,18 +20,10 @@ const busy = (workers: number, box = "Worker | worker"): Toy => ({
 const workerIn = ({ boxes }: ReturnType<typeof judgeToy>) =>
   boxes.find(({ name }) => name === "Worker")!;
 
-test("our answer passes without any size, and no size is listed as not checked", () => {
-  const { total, design } = gradeChanged("twitter", { isUnsized: true }, { edition: 4 });
+test("our answer passes without any size", () => {
+  const { total, design } = gradeChanged("twitter", { isUnsized: true });
   expect(total.points).toBe(100);
-  expect(design!.sizedByKata).toEqual([]);
-  expect(design!.notChecked.map(({ rule }) => rule)).not.toContain("sizes-not-checked");
   expect(design!.budget!.limitDollars).toBe(3 * design!.budget!.spentDollars + 50_000);
-});
-
-test("an older sheet is still asked for a size, and has no budget", () => {
-  const { design } = gradeChanged("twitter", { isUnsized: true }, { edition: 3 });
-  expect(design!.missedGates).toEqual(["sizes"]);
-  expect(design!.budget).toBeUndefined();
 });
 
 test("within the budget, a box gets its headroom", () => {
@@ -71,24 +62,22 @@ test("stating a larger size buys no pass, and takes nothing from the other boxes
 
 test("storage and traffic do not hide idle machines", () => {
   const changes = { boxes: "| Indexer | worker | 10000 | | | |" };
-  expect(gradeChanged("netflix", changes, { edition: 3 }).reached).toBe(true);
-  const { design } = gradeChanged("netflix", changes, { edition: 4 });
+  const { design } = gradeChanged("netflix", changes);
   expect(findingsIn(design!, "cost")).toMatchObject([fails("idle-machines", { box: "Indexer" })]);
 });
 
-test("one question asks for all partition keys, and proposes the primary keys", () => {
+test("kata asks only for the partition keys that have a choice, and proposes the primary key", () => {
   const boxes = "| Tweets DB | kv | | | | |\n| Follows DB | sql | | | | |";
-  const { design } = gradeChanged("twitter", { boxes, isUnsized: true }, { edition: 4 });
+  const { design } = gradeChanged("twitter", { boxes, isUnsized: true });
   expect(design!.questions).toMatchObject([{ rule: "ask-partition-keys" }]);
   expect(design!.questions[0]!.choices[0]!.edits.map(({ text }) => text)).toEqual([
-    "| Tweets DB | kv | | | | tweets by tweetID |",
     "| Follows DB | sql | | | | follows by followerID |",
   ]);
 });
 
 test("each answer about partition keys settles the question, and a bad key is then judged", () => {
   const shardKeys = { country: { hotShare: 1 }, userID: {} };
-  const toy = { edition: 4, box: "DB | sql", rows: { total: "200 * TB", shardKeys } };
+  const toy = { box: "DB | sql", rows: { total: "200 * TB", shardKeys } };
   const { choices } = judgeToy(toy).questions.find(({ rule }) => rule === "ask-partition-keys")!;
   const outcomes = choices.map(({ answer, edits }) => {
     const verdict = judgeToy(toy, withEdits(toySheet(toy), edits));

@@ -1,3 +1,4 @@
+import { THRESHOLDS } from "../task/thresholds.ts";
 import { type Box, isSized } from "../design/design.ts";
 import type { Calculation } from "./calculation.ts";
 import { costsOf, totalOf } from "./cost.ts";
@@ -7,14 +8,13 @@ import { bytesIn, type Size } from "./use.ts";
 const MIN_SERVERS = 3;
 
 /**
- * Applies the edition's budget for machines, if it has one. Where kata's sizes exceed the budget, the costliest
+ * Applies the budget for machines. Where kata's sizes exceed the budget, the costliest
  * boxes get only what the budget buys, so that the design shows where it is overloaded.
  * @param ours the reference design under the same load
  */
 export function withinBudget(calculation: Calculation, ours: () => Calculation): Calculation {
   const { blueprint, sizes, costs } = calculation;
-  const { machineBudget } = blueprint.edition.thresholds;
-  if (machineBudget === undefined) return calculation;
+  const { machineBudget } = THRESHOLDS;
   const dollarsPerMonth = machineBill(ours()) * (1 + machineBudget.times) + machineBudget.dollars;
   const capped = cappedSizes(calculation, machineBill(calculation) - dollarsPerMonth);
   const budget = { dollarsPerMonth, cappedBoxes: [...capped.keys()].map(({ name }) => name) };

@@ -1,3 +1,4 @@
+import { PRICES } from "../task/capacities.ts";
 import { ancestorsOf, type Box, type Step, isBatched } from "../design/design.ts";
 import { SECONDS } from "../quantity/units.ts";
 import type { Blueprint, Route } from "./blueprint.ts";
@@ -19,7 +20,6 @@ export interface Cost {
 
 /** What each box costs. Traffic is billed to the box that it leaves from. */
 export function costsOf(blueprint: Blueprint, sizes: ReadonlyMap<Box, Size>): Map<Box, Cost> {
-  const { prices } = blueprint.edition;
   const costs = new Map<Box, Cost>();
   for (const box of blueprint.design.boxes) {
     const { dollarsPerMonth = 0, dollarsPerTB = 0 } = box.capacity;
@@ -39,7 +39,7 @@ export function costsOf(blueprint: Blueprint, sizes: ReadonlyMap<Box, Size>): Ma
     for (const [step, flow] of trafficOf(blueprint, route, { isAverage: true })) {
       const { perSecond, rowsPerSecond, attempts } = flow;
       const { to, verb, name } = step;
-      const price = verb === "write" ? prices.millionObjectWrites : prices.millionObjectReads;
+      const price = verb === "write" ? PRICES.millionObjectWrites : PRICES.millionObjectReads;
       // Do not bill per write for batches of data that the design problem does not list. Such a
       // batch makes only a few files, however many requests it covers.
       const isFewFiles = verb === "write" && isBatched(step) && !blueprint.data(name).isListed;
@@ -51,7 +51,7 @@ export function costsOf(blueprint: Blueprint, sizes: ReadonlyMap<Box, Size>): Ma
       const { to: edge } = ancestorsOf(step).at(-1) ?? step;
       // Bill each file's bytes once, even if it is sent in several parts or retried.
       const gigabytes = ((rowsPerSecond / attempts) * blueprint.data(name).bytes) / 1e9;
-      const traffic = gigabytes * (edge.kind === "cdn" ? prices.cdnGB : prices.originGB);
+      const traffic = gigabytes * (edge.kind === "cdn" ? PRICES.cdnGB : PRICES.originGB);
       bill(edge, traffic, "traffic");
     }
   }

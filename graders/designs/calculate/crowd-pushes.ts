@@ -1,6 +1,4 @@
 import { chainOf, type Step, timersOf } from "../design/design.ts";
-import { TIMED_WORK } from "../task/editions/behavior-changes.ts";
-import { isInForce } from "../task/editions/editions.ts";
 import type { Blueprint } from "./blueprint.ts";
 import { holdersOf } from "./connections.ts";
 
@@ -17,7 +15,6 @@ interface CrowdPush {
 
 /** Returns the pushes to the devices that follow a hot key of `hotRequest`. Devices that poll get no pushes. */
 export function crowdPushes(blueprint: Blueprint, hotRequest: string | undefined): CrowdPush[] {
-  if (!isInForce(TIMED_WORK, blueprint.edition)) return [];
   const pushes: CrowdPush[] = [];
   for (const { request, pushedTo, rate } of blueprint.task.hotKeys) {
     if (request !== hotRequest || pushedTo === undefined) continue;

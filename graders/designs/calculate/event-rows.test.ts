@@ -12,7 +12,5 @@ test.for([
     Web servers->>URL store: read links
     Web servers-->>Visitor: [ttl=0s] 302
     Web servers-)Clicks DB: write clicks`;
-  expect(blockingFindings("url-shortener", { dataModel, requests: { redirect } }, 3)).toContain(
-    rule,
-  );
+  expect(blockingFindings("url-shortener", { dataModel, requests: { redirect } })).toContain(rule);
 });

@@ -1,8 +1,6 @@
 import { type Step, stepsBefore } from "../design/design.ts";
 import { isSameKey } from "../design/is-same-key.ts";
 import { valuesTestedBy } from "../design/own-values.ts";
-import { ACCEPTS_UNSUPPORTED_ANSWERS } from "../task/editions/behavior-changes.ts";
-import { isInForce } from "../task/editions/editions.ts";
 import type { Blueprint } from "./blueprint.ts";
 import { placementOf } from "./placement-of.ts";
 
@@ -21,7 +19,6 @@ export function statesKey(blueprint: Blueprint, read: Step, key: string): boolea
  * earlier step may return it.
  */
 export function mayKnowKey(blueprint: Blueprint, read: Step, key: string): boolean {
-  if (isInForce(ACCEPTS_UNSUPPORTED_ANSWERS, blueprint.edition)) return true;
   const { task, steps = [] } = blueprint.routes.find((it) => it.steps.includes(read)) ?? {};
   const names = [key, placementOf(blueprint, read)?.roles.get(key)?.name ?? key];
   const isKey = (name: string): boolean => names.some((it) => isSameKey(it, name));

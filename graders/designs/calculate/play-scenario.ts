@@ -2,7 +2,7 @@ import { type Box, isAwaited } from "../design/design.ts";
 import type { Blueprint } from "./blueprint.ts";
 import type { BoxUse, Calculation } from "./calculation.ts";
 import { type Loads, loadsOf } from "./load.ts";
-import { conditionsOf, isDown, maxUseIn, type Scenario, sizeLeft } from "./scenario.ts";
+import { conditionsOf, isDown, type Scenario, sizeLeft } from "./scenario.ts";
 import type { Conditions } from "./traffic.ts";
 import { useOf } from "./use.ts";
 
@@ -32,7 +32,7 @@ export function playScenario(calculation: Calculation, scenario: Scenario): Play
     uses.push({ box, size, load, use: useOf(box, load, size) });
   }
   uses.sort((a, b) => b.use.share - a.use.share);
-  const overloads = uses.filter(({ use }) => use.share > maxUseIn(blueprint, scenario));
+  const overloads = uses.filter(({ use }) => use.share > 1);
   if (scenario.isProviderSlow !== true || overloads.length === 0)
     return { conditions, loads, uses, overloads };
   // With a slow provider, background workers may fall behind. Count only boxes that users wait for, or that are overloaded anyway.

@@ -1,3 +1,4 @@
+import { CAPACITIES } from "../task/capacities.ts";
 import type { Step } from "../design/design.ts";
 import { providersIn } from "../task/providers.ts";
 import type { Blueprint } from "./blueprint.ts";
@@ -19,7 +20,7 @@ export function providerOf(blueprint: Blueprint, { name }: Pick<Step, "name">): 
   const valueOf = (formula: string | undefined): number | undefined =>
     formula === undefined ? undefined : blueprint.value(formula);
   return {
-    seconds: valueOf(latency) ?? blueprint.edition.capacities.external.latencyMs / 1_000,
+    seconds: valueOf(latency) ?? CAPACITIES.external.latencyMs / 1_000,
     streamSeconds: valueOf(streamsFor) ?? 0,
     slowSeconds: valueOf(slow),
     maxPerSecond: valueOf(maxRate),

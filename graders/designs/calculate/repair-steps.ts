@@ -1,19 +1,13 @@
 import type { Blueprint } from "./blueprint.ts";
 import { ancestorsOf, chainOf, type Step, isOneMessage, stepNameOf } from "../design/design.ts";
-import {
-  RECOVERY_WITHIN_A_DAY,
-  RESEND_MUST_REACH_CONSUMER,
-} from "../task/editions/behavior-changes.ts";
-import { isInForce } from "../task/editions/editions.ts";
 import { stopsThatLose } from "./stopped-retries.ts";
 
 /** The longest period of a job that still counts as crash recovery: one day, as for a nightly reconciliation. */
 const MAX_RECOVERY_SECONDS = 86_400;
 
 /** Whether a job's step runs too rarely to count as recovery from a crash. */
-export function isTooSlowToRecover({ edition }: Blueprint, step: Step): boolean {
-  const isSlow = chainOf(step).some(({ everySeconds = 0 }) => everySeconds > MAX_RECOVERY_SECONDS);
-  return isSlow && isInForce(RECOVERY_WITHIN_A_DAY, edition);
+export function isTooSlowToRecover(step: Step): boolean {
+  return chainOf(step).some(({ everySeconds = 0 }) => everySeconds > MAX_RECOVERY_SECONDS);
 }
 
 /**
@@ -51,8 +45,7 @@ function isStoppedAgain(blueprint: Blueprint, step: Step, lost: Step): boolean {
  * Whether the diagram delivers a step's message only to consumers that do not lead to the lost step.
  * Sending to the same broker is not enough, since one broker has many topics.
  */
-export function isSentElsewhere({ steps, edition }: Blueprint, step: Step, lost: Step): boolean {
-  if (!isInForce(RESEND_MUST_REACH_CONSUMER, edition)) return false;
+export function isSentElsewhere({ steps }: Blueprint, step: Step, lost: Step): boolean {
   const deliveries = steps.filter(
     (it) => it.verb === "deliver" && ancestorsOf(it).some((cause) => isOneMessage(cause, step)),
   );

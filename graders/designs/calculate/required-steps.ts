@@ -1,18 +1,7 @@
 import { isAfterFailure } from "../design/branches.ts";
-import {
-  consumerOf,
-  type Step,
-  isDurableWrite,
-  precedesReply,
-  stepNameOf,
-} from "../design/design.ts";
+import { type Step, isDurableWrite, precedesReply, stepNameOf } from "../design/design.ts";
 import { isCoveredByResend, isResentFromMemory } from "../design/resends.ts";
 import { generalKindOf } from "../task/capacities.ts";
-import {
-  ACCEPTS_UNSUPPORTED_ANSWERS,
-  ALL_STEPS_RETRIED,
-} from "../task/editions/behavior-changes.ts";
-import { isInForce } from "../task/editions/editions.ts";
 import type { Policy } from "../task/policy-attributes.ts";
 import type { Blueprint, Route } from "./blueprint.ts";
 
@@ -43,11 +32,8 @@ export function isReported(
   effect: Step,
   isKeyed: boolean,
 ): boolean {
-  const outlivesCrash =
-    isInForce(ACCEPTS_UNSUPPORTED_ANSWERS, blueprint.edition) ||
-    !isResentFromMemory(effect, route.steps);
-  if (outlivesCrash && isCoveredByResend(effect, finishingPolicy(blueprint, route, effect)))
-    return true;
+  const outlivesCrash = !isResentFromMemory(effect, route.steps);
+  if (outlivesCrash && isCoveredByResend(effect, finishingPolicy(blueprint, route))) return true;
   if (!precedesReply(effect) || effect.isHandOff) return false;
   if (route.task?.mustFollow.includes(stepNameOf(effect)) === true) return false;
   return blueprint.data(effect.name).loss === "never" || (isKeyed && isDurableWrite(effect));
@@ -57,13 +43,6 @@ export function isReported(
  * Returns the design's retry policy, if the client's retries can finish this side effect after a crash. Undefined for a
  * request with `mustFollow` steps: those must run despite any crash, and a client's few retries can run out.
  */
-export function finishingPolicy(
-  { design, edition }: Blueprint,
-  { task, steps }: Route,
-  effect: Step,
-): Policy | undefined {
-  const isKeyed = steps.some(({ attributes }) => attributes.key === "caller");
-  const isReached =
-    (isKeyed && consumerOf(effect) === undefined) || isInForce(ALL_STEPS_RETRIED, edition);
-  return isReached && task?.mustFollow.length === 0 ? (design.policy?.values ?? {}) : undefined;
+export function finishingPolicy({ design }: Blueprint, { task }: Route): Policy | undefined {
+  return task?.mustFollow.length === 0 ? (design.policy?.values ?? {}) : undefined;
 }

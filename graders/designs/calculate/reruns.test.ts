@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import { judgeChanged } from "../../fixtures/design-sheet.ts";
-import { asks, asksFor, fails, findingsIn } from "../../fixtures/findings.ts";
 import { gatesOf, judgeToy } from "../../fixtures/toy-design.ts";
+import { asksFor, fails, findingsIn } from "../../fixtures/findings.ts";
 
 const pay = `Checkout->>Payment service: pay
   Payment service->>Payments DB: write payments [key=caller, state=pending]
@@ -14,10 +14,10 @@ test.for([
   [`${FIND}\n${RUN}`, []],
   [RUN, [asksFor("runs", "ask-task-question")]],
   [`${RUN} [runs=pay]`, []],
-  [`${RUN} [runs=none]`, [asks("ask-supporting-step")]],
-  [FIND, [asks("ask-supporting-step")]],
+  [`${RUN} [runs=none]`, [fails("scenario-not-handled")]],
+  [FIND, [fails("scenario-not-handled")]],
 ] as const)("a job that asks the provider: %j", ([jobs, expected]) => {
-  const verdict = judgeChanged("payments", { requests: { pay }, jobs }, 3);
+  const verdict = judgeChanged("payments", { requests: { pay }, jobs });
   expect(findingsIn(verdict, "question.timeout")).toMatchObject(expected);
 });
 

@@ -50,10 +50,6 @@ describe("a hot key of 8,000 in 17,000 writes, on nine workers that take 5,000 e
     expect(hotKeyFindings(toy(steps, box))).toEqual([]);
   });
 
-  test("is only advice in the second edition", () => {
-    expect(hotKeyFindings({ ...toy("API-)Worker: [route=by:rowID]"), edition: 2 })).toEqual([]);
-  });
-
   test.each(["by:rowID", "registry"])("is not checked at an owner that is found %s", (route) => {
     const verdict = judgeToy(toy(`API-)Worker: [route=${route}]\nWorker->>Worker: write rows`));
     expect(findingsIn(verdict, "hotKey")).toEqual([]);
@@ -153,14 +149,12 @@ describe("route=all, with 1,000 calls a second", () => {
 
 // Three brokers take 180 MB a second, and 90,000 messages of 4 KB are 360 MB.
 test.each([
-  ["4 * KB", 3, 2],
-  ["4 * KB", 2, 2],
-  ["MB", 3, 1],
-])("messages about rows of %s, in edition %i", (size, edition, use) => {
+  ["4 * KB", 2],
+  ["MB", 1],
+])("messages about rows of %s", (size, use) => {
   const put = "API->>Kafka: send\nKafka-)Worker: deliver\nWorker->>DB: write rows";
   const toy = {
     rows: { size, loss: "rebuilt" },
-    edition,
     put,
     putTask: { rate: "90000 / second" },
   };
@@ -195,12 +189,9 @@ describe("a server that owns rows, with 1,000 writes and 1,000 reads a second", 
     ]);
   });
 
-  test.each([
-    [3, "box-replicas-read-as"],
-    [2, "box-replicas-read-as"],
-  ])("is told how its replicas count in edition %i", (edition, rule) => {
-    expect(judgeToy(toy("1 | | 3", { edition })).remarks).toContainEqual(
-      expect.objectContaining({ rule }),
+  test("is told how its replicas count", () => {
+    expect(judgeToy(toy("1 | | 3")).remarks).toContainEqual(
+      expect.objectContaining({ rule: "box-replicas-read-as" }),
     );
   });
 
@@ -211,9 +202,9 @@ describe("a server that owns rows, with 1,000 writes and 1,000 reads a second", 
     expect(findingsIn(judgeToy(toy(" | 1 | 2")), "request.put")).toEqual([]);
   });
 
-  test.each([1, 2, 3])("is as fast as the task says, in edition %i", (edition) => {
+  test("is as fast as the task says", () => {
     const fast = { loss: "rebuilt", perMachine: "100000 / second" };
-    expect(useOf(toy("1", { rows: fast, edition }), "Worker")).toBeCloseTo(0.02, 4);
+    expect(useOf(toy("1", { rows: fast }), "Worker")).toBeCloseTo(0.02, 4);
   });
 });
 

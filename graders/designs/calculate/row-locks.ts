@@ -1,6 +1,4 @@
 import { consumerOf, type Step, isBatched, isLocal, stepsBefore } from "../design/design.ts";
-import { COSTLY_READS, TIMED_WORK } from "../task/editions/behavior-changes.ts";
-import { isInForce } from "../task/editions/editions.ts";
 import type { Blueprint, Route } from "./blueprint.ts";
 import { type HotKey, hotStepsOf } from "./hot-keys.ts";
 import { openSeconds } from "./provider-wait.ts";
@@ -55,8 +53,7 @@ export function rateAtRow(
   { rate, attempts }: HotKey,
 ): number {
   const read = lockingRead(steps, step);
-  if (attempts === undefined || read === undefined || !isInForce(TIMED_WORK, blueprint.edition))
-    return blueprint.value(rate);
+  if (attempts === undefined || read === undefined) return blueprint.value(rate);
   const mayRefuse = ({ verb, name, to, attributes }: Step): boolean =>
     (verb === "read" || verb === "write") &&
     attributes.guard !== "lock" &&
@@ -69,7 +66,6 @@ export function rateAtRow(
  * read is left out if a hot write to the same box already accounts for the lock.
  */
 export function hotLockingReads(blueprint: Blueprint, { steps }: Route, hotKey: HotKey): Step[] {
-  if (!isInForce(COSTLY_READS, blueprint.edition)) return [];
   const [, data] = hotKey.step.split(" ");
   const hotSteps = hotStepsOf(blueprint, hotKey);
   return steps.filter((step) => {

@@ -1,8 +1,6 @@
 import { type Box, type Step, spreadsByItself, stepNameOf } from "../design/design.ts";
 import type { Blueprint } from "./blueprint.ts";
 import { generalKindOf } from "../task/capacities.ts";
-import { COSTLY_READS } from "../task/editions/behavior-changes.ts";
-import { isInForce } from "../task/editions/editions.ts";
 import { mayKnowKey, statesKey } from "./known-keys.ts";
 import { spreadEventWrites } from "./event-rows.ts";
 import { mainPlacementOf } from "./placement-of.ts";
@@ -49,7 +47,7 @@ export function asksEveryShard(blueprint: Blueprint, read: Step, request = ""): 
   if (verb !== "read") return false;
   const { key = "", scatters = [] } = spreadFor(blueprint, to, name, request) ?? {};
   if (scatters.includes(request)) return true;
-  if (!isInForce(COSTLY_READS, blueprint.edition) || spreadsByItself(to)) return false;
+  if (spreadsByItself(to)) return false;
   if (attributes.knows === "none") return true;
   // A request may get some rows' partition keys from an earlier list (`scattersUnless`). It still
   // has to ask every shard in a read that selects rows by a different key.

@@ -11,7 +11,7 @@ test.for([
   ["too few replicas for any number of shards", "| Search index | search | | 1 | |", false],
 ] as const)("kata completes a size with %s", ([, row, carriesPeak]) => {
   const boxes = `| box | kind | shards | replicas | partition key |\n|-|-|-|-|-|\n${row}`;
-  const options = { edition: 5, skipsIncidents: true };
+  const options = { skipsIncidents: true };
   const { design } = gradeChanged("twitter", { boxes, isUnsized: true }, options);
   const box = design!.boxes.find(({ name }) => row.includes(name))!;
   expect(box.use! <= 1).toBe(carriesPeak);

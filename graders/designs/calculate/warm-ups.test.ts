@@ -19,7 +19,6 @@ function daily(steps: string): string {
 test.each<[string, Toy, number]>([
   ["a job copies them within the cache", {}, HOT],
   ["a request copies them", { job: "", put: COPY.replaceAll("Worker", "API") }, HOT],
-  ["a job copies them, in edition 4", { edition: 4 }, ALL],
   ["a job only reads them", { job: daily(READ) }, ALL],
   ["a job saves them to a database", { job: daily(`${READ}\nWorker->>DB: write rows`) }, ALL],
   ["a job adds to them", { job: daily(`${READ}\nWorker->>Redis: increment rows`) }, ALL],

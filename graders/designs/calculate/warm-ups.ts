@@ -1,16 +1,12 @@
 import { type Design, type Step, stepNameOf } from "../design/design.ts";
 import type { DesignTask } from "../task/design-parts.ts";
-import { WARM_UP_READS_MAY_MISS } from "../task/editions/behavior-changes.ts";
-import type { Edition } from "../task/editions/edition.ts";
-import { isInForce } from "../task/editions/editions.ts";
 
 /**
  * Finds the reads that only warm a cache: the next step copies what they find to another machine of the same cache.
  * A miss leaves nothing to copy, so they need no fallback. Only a copy of other data counts, which no request
  * produces: otherwise, a read and a write may be an update.
  */
-export function findWarmUps(task: DesignTask, edition: Edition, { paths }: Design): Step[] {
-  if (!isInForce(WARM_UP_READS_MAY_MISS, edition)) return [];
+export function findWarmUps(task: DesignTask, { paths }: Design): Step[] {
   return paths.flatMap(({ request = "", steps }) =>
     steps.filter((read, at) => {
       if (read.verb !== "read" || read.to.kind !== "cache") return false;

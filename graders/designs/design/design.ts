@@ -12,7 +12,7 @@ import type { StatedPolicy } from "./stated-policy.ts";
 export interface Box {
   readonly name: string;
   readonly kind: BoxKind;
-  /** What one machine of this kind can handle, in the worksheet's edition. */
+  /** What one machine of this kind can handle. */
   readonly capacity: Capacity;
   readonly line: number;
   /** What its row says under "kind", such as "Cassandra". */
@@ -88,8 +88,6 @@ export interface Step {
   readonly isDelete?: boolean;
   /** Whether it is a `call` that names no provider. */
   readonly isBareCall?: true;
-  /** Whether its data was guessed from English, which only format 2 does. */
-  readonly isGuessed?: boolean;
   /**
    * Whether this is a substitute step that kata added, because the author says that the
    * previous step serves as a required step.
@@ -170,18 +168,11 @@ export interface Design {
   /** The letters that are ticked, by question. */
   readonly answers: ReadonlyMap<string, { line: number; letters: readonly string[] }>;
   readonly policy?: StatedPolicy | undefined;
-  /** Whether kata assumes values for unstated attributes. A mock interview without challenges asks instead. */
-  readonly mayAssume?: boolean;
   readonly ownNames?: OwnNames;
   readonly keys: SheetKeys;
   readonly pickable: Pickable;
   readonly partitions: ReadonlyMap<Box, Partitioning>;
   readonly proposals: readonly OpenQuestion[];
-  /**
-   * The words, by line, that kata reads but that version 0.7.0 ignored. Empty in editions that
-   * always grade those words.
-   */
-  readonly newlyRead?: readonly { readonly line: number; readonly words: string }[];
   /** The words in each step that the parser ignored, because they do not affect the design. */
   readonly ignoredWords?: readonly { readonly line: number; readonly words: readonly string[] }[];
   readonly problems: readonly DesignNote[];

@@ -34,8 +34,7 @@ type Outcome =
   | { readonly kind: "troubled" }
   | { readonly kind: "met" | "missed"; readonly result: IncidentResult }
   | { readonly kind: "needsPolicy"; readonly topic: PolicyTopic }
-  | ({ readonly kind: "needsAttribute" } & OpenStep)
-  | { readonly kind: "needsSize"; readonly box: Box };
+  | ({ readonly kind: "needsAttribute" } & OpenStep);
 
 /** The factor by which kata enlarges the boxes that it has sized, to see whether their size causes a failure. */
 const HEADROOM_TIMES = 2;
@@ -49,7 +48,7 @@ const TOLERANCE = 0.2;
 export function judgeIncident(calculation: Calculation, incident: Incident): IncidentVerdict {
   const verdict = judgeAsWritten(calculation, incident);
   const assumed = plainAnswerTo(verdict);
-  if (assumed === undefined || calculation.blueprint.design.mayAssume !== true) return verdict;
+  if (assumed === undefined) return verdict;
   const { plain: policy } = openPolicies(statedPolicy(calculation), incident);
   const result = playIncident(calculation, incident, { policy });
   if (result === undefined) return verdict;
@@ -143,8 +142,8 @@ function isMet(result: IncidentResult | undefined): boolean {
 }
 
 /**
- * Reruns a failed incident with more machines in the boxes that kata has sized. If that passes, the design passes in an
- * edition with a machine budget, which limits the growth. Without a budget, kata asks the author for a size.
+ * Reruns a failed incident with more machines in the boxes that kata has sized. If that passes, the design passes, as
+ * far as the budget for machines allows that growth.
  */
 function judgeWithLargerBoxes(
   calculation: Calculation,
@@ -157,12 +156,7 @@ function judgeWithLargerBoxes(
   const scaleOf = (box: Box): number => (open.includes(box) ? growth : 1);
   const larger = playIncident(calculation, incident, { policy: result.policy, scaleOf });
   if (larger === undefined || !isMet(larger)) return { kind: "missed", result };
-  if (calculation.budget !== undefined) return { kind: "met", result: larger };
-  const peakOf = ({ name }: Box): number =>
-    name === result.bottleneck
-      ? Infinity
-      : Math.max(0, ...(result.boxes.find((it) => it.name === name)?.load ?? []));
-  return { kind: "needsSize", box: open.reduce((a, b) => (peakOf(b) > peakOf(a) ? b : a)) };
+  return { kind: "met", result: larger };
 }
 
 /**

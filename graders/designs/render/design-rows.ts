@@ -1,29 +1,22 @@
 import { sizeReasons } from "../calculate/size-reason.ts";
 import { calculateOurs } from "../review/verdict/our-design.ts";
-import type { SheetFormat } from "../review/verdict/sheet-format.ts";
 import { subjectFor } from "../review/verdict/subject-for.ts";
 import { answerProse } from "../sheet/answer-prose.ts";
-import type { Instructions } from "../sheet/document/instructions.ts";
 import { parseDesignFile } from "../sheet/document/parse-worksheet.ts";
 import { readBoard } from "../sheet/edit/read-board.ts";
 import { amountsOf } from "../task/amounts.ts";
 import type { DesignTask } from "../task/design-parts.ts";
-import type { Edition } from "../task/editions/edition.ts";
-import { isOutdated } from "../task/editions/editions.ts";
-import { editionForNewSheets, taskInEdition } from "../task/editions/task-in-edition.ts";
 import { SOMETHING_ELSE } from "../task/further-attributes.ts";
 import { LETTERS } from "../task/option-letters.ts";
 import type { Variant } from "../task/variant.ts";
 import { joinLines, type NumberedLine } from "../text/numbered-line.ts";
-import { answerInEdition } from "./answer-in-edition.ts";
 import { answerStory } from "./answer-story.ts";
 import { boxSection } from "./box-table.ts";
 import { dataRows, sizeCells } from "./data-rows.ts";
 import { demandsOf } from "./demands.ts";
-import { fillTemplate } from "./fill-template.ts";
 import { generatedStatement } from "./generated-statement.ts";
 import { hotKeyFacts, loadLine, loadRows } from "./load-rows.ts";
-import { NOTATION_FILE, notationOf } from "./notation.ts";
+import { NOTATION_FILE } from "./notation.ts";
 import type { DesignRows } from "./render-sheet.ts";
 import { fillStatement, statementFor } from "../task/statement-text.ts";
 import { dataFacts, loadFacts, regionFacts } from "./task-facts.ts";
@@ -36,24 +29,18 @@ const PROSE = /^## (?!Boxes|Requests|Background jobs|Questions)/m;
 export function designRows(
   { system, values }: Variant,
   task: DesignTask,
-  format: SheetFormat,
   showsOurs: boolean,
-  edition: Edition,
 ): DesignRows {
   const amounts = amountsOf(system, values);
-  const ours = showsOurs
-    ? calculateOurs(subjectFor(system, task, values, format, edition.number))
-    : undefined;
-  const answer = showsOurs ? answerInEdition(task, edition) : "";
+  const ours = showsOurs ? calculateOurs(subjectFor(system, task, values)) : undefined;
+  const answer = showsOurs ? task.answer : "";
   const file = showsOurs ? parseDesignFile(answer).design : undefined;
   const figures = taskFigures(system, amounts, !showsOurs);
 
-  const inForce = taskInEdition(task, edition.number);
-  const { instructions } = format;
-  const demands = demandsOf(system, edition);
-  const statement = statementFor(task, edition.number);
+  const demands = demandsOf(system);
+  const statement = statementFor(task);
   const { introductions } = answerProse(answer);
-  const questions = Object.entries(inForce.questions).map(
+  const questions = Object.entries(task.questions).map(
     ([id, { ask, isVital, options, at: steps }]) => ({
       id,
       ask,
@@ -76,25 +63,20 @@ export function designRows(
     }),
   );
   return {
-    partials: instructions.partials,
     ...demands,
     notationFile: NOTATION_FILE,
-    // The shared notation file has only the newest rules, so a problem with older rules embeds its own copy.
-    notation: isOutdated(editionForNewSheets(task, format))
-      ? notationOf(edition, stepsFor(instructions))
-      : "",
     statement:
       statement === undefined
-        ? generatedStatement({ task: inForce, edition, instructions, figures, ...demands })
+        ? generatedStatement({ task, figures, ...demands })
         : fillStatement(statement, system, amounts),
     story: ours !== undefined && statement !== undefined && answerStory(system, ours),
-    loadLines: loadRows(inForce, figures).map(loadLine),
+    loadLines: loadRows(task, figures).map(loadLine),
     hotKeys: hotKeyFacts(task, figures),
-    loadFacts: loadFacts(inForce, edition, figures),
-    data: dataRows(inForce, figures)
+    loadFacts: loadFacts(task, figures),
+    data: dataRows(task, figures)
       .filter(({ id }) => showsOurs || !isGiveaway(task, id))
       .map((row) => ({ ...row, sizeCells: sizeCells(row) })),
-    dataFacts: dataFacts(inForce, edition, figures),
+    dataFacts: dataFacts(task, figures),
     regions: task.regions && {
       count: task.regions.count,
       roundTrip: figures.say(task.regions.roundTrip, "duration"),
@@ -111,7 +93,7 @@ export function designRows(
     drawingHints: drawingHints(task),
     jobs: file === undefined ? [] : jobRows(answer, file.jobs, introductions),
     questions: questions.filter(({ isAtStep }) => !isAtStep),
-    challenges: inForce.challenges,
+    challenges: task.challenges,
     stepQuestions: questions.filter(({ isAtStep }) => isAtStep),
     boxes: ours === undefined ? "" : boxSection(ours, sizeReasons(ours)).join("\n"),
     prose: showsOurs ? task.answer.slice(PROSE.exec(task.answer)?.index ?? Infinity).trim() : "",
@@ -131,10 +113,6 @@ function jobRows(
       introduction: introductions.get(name) ?? "",
       diagram: sourceOf(lines.filter((it) => it.line >= line && it.line < endLine)),
     }));
-}
-
-function stepsFor({ partials: { steps } }: Instructions): string | undefined {
-  return steps && fillTemplate(`partials/${steps}.md.hbs`, {}).trimEnd();
 }
 
 /** Whether to hide data from the worksheet: listing a store of idempotency keys would give away how to handle retries. */

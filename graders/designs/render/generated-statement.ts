@@ -1,19 +1,12 @@
-import type { Instructions } from "../sheet/document/instructions.ts";
 import type { DesignTask } from "../task/design-parts.ts";
-import type { Edition } from "../task/editions/edition.ts";
-import { TIMED_WORK } from "../task/editions/behavior-changes.ts";
-import { isInForce } from "../task/editions/editions.ts";
 import type { TaskIncident } from "../task/incident.ts";
 import { providersIn } from "../task/providers.ts";
 import { codeList } from "./data-rows.ts";
 import type { TaskFigures } from "./task-figures.ts";
 
 export interface StatementSource {
-  /** The design problem with only the parts in force in the worksheet's edition. */
   readonly task: DesignTask;
-  readonly edition: Edition;
   readonly optionalRequests: readonly string[];
-  readonly instructions: Instructions;
   readonly figures: TaskFigures;
 }
 
@@ -34,7 +27,7 @@ export function generatedStatement(source: StatementSource): string {
           `A retried call to ${label} must take effect only once.`,
       ),
     ...Object.values(task.incidents ?? {}).map((it) => incidentText(it, source.figures)),
-    ...Object.values(task.retiredQuestions ?? {})
+    ...Object.values(task.followUpQuestions)
       .filter(({ unsupported, at }) => unsupported !== undefined && at === undefined)
       .map(({ ask }) => `Your steps and tables must answer this question: ${ask}`),
   ];
@@ -44,7 +37,7 @@ export function generatedStatement(source: StatementSource): string {
   return sections.join("\n\n");
 }
 
-function requestGuarantees(id: string, { task, instructions }: StatementSource): string[] {
+function requestGuarantees(id: string, { task }: StatementSource): string[] {
   const request = task.requests[id];
   if (request === undefined) return [];
   const { contested, together = [], mustFollow } = request;
@@ -52,16 +45,16 @@ function requestGuarantees(id: string, { task, instructions }: StatementSource):
   // Deduplicate `together` rules that name the same pair of data in either order.
   const pairs = new Set(together.map(({ data, other }) => codeList([data, other].toSorted())));
   return [
-    contested.length > 0 && instructions.onContested(name, codeList(contested)),
+    contested.length > 0 &&
+      `Concurrent ${name} requests compete for the same row of ${codeList(contested)}.`,
     ...[...pairs].map((pair) => `${name} must update ${pair} atomically.`),
     request.private && `The response to ${name} is private: no other user may get it.`,
-    mustFollow.length > 0 && instructions.onMustFollow(name),
+    mustFollow.length > 0 && `The work of ${name} must finish, even if a server crashes.`,
   ].filter((it): it is string => Boolean(it));
 }
 
 /** Sentences on the time limits for stalled jobs, leases, sliding windows and retries. */
-function timeLimits({ task, edition, figures: { say } }: StatementSource): string[] {
-  if (!isInForce(TIMED_WORK, edition)) return [];
+function timeLimits({ task, figures: { say } }: StatementSource): string[] {
   const limits: string[] = [];
   for (const { when, must, within } of task.stalls ?? [])
     limits.push(`If ${when}, your design must ${must} within ${say(within, "duration")}.`);

@@ -14,11 +14,8 @@ const request = {
   katas: [],
 } as const;
 
-test.for([1, 2, 3])(
-  "a blank sheet of edition %i has no work in it, until it is edited",
-  (edition) => {
-    const blank = renderBlank(createVariant({ ...system, design: { ...system.design!, edition } }));
-    expect(isPristine(blank, request, renderMarkdown)).toBe(true);
-    expect(isPristine(`${blank}My note\n`, request, renderMarkdown)).toBe(false);
-  },
-);
+test("a blank sheet has no work in it, until it is edited", () => {
+  const blank = renderBlank(createVariant(system));
+  expect(isPristine(blank, request, renderMarkdown)).toBe(true);
+  expect(isPristine(`${blank}My note\n`, request, renderMarkdown)).toBe(false);
+});

@@ -18,7 +18,7 @@ export function isReplaceablePage(text: string): boolean {
 }
 
 /**
- * Whether a file is a worksheet exactly as generated for its own edition, without any of the user's
+ * Whether a file is a worksheet exactly as generated, without any of the user's
  * work. An HTML page never holds work: it is filled in the browser and saved as Markdown.
  */
 export function isPristine(
@@ -27,9 +27,8 @@ export function isPristine(
   render: (request: MarkdownRequest) => string,
 ): boolean {
   if (text.slice(0, 500).includes(PAGE_MARK)) return isReplaceablePage(text);
-  const { set = {}, edition } = parseWorksheet(text).front ?? {};
-  const { system: today } = request.variant;
-  const system = { ...today, design: today.design && { ...today.design, edition } };
+  const { set = {} } = parseWorksheet(text).front ?? {};
+  const { system } = request.variant;
   let variant;
   try {
     const pairs = Object.entries(set).map(([name, value]) => `${name}=${value}`);
@@ -37,12 +36,9 @@ export function isPristine(
   } catch {
     return false; // Its front matter was edited, so it has the user's work in it.
   }
-  // Try both renderings: a problem on an older edition embeds the notation, but a worksheet generated while that
-  // edition was the newest does not.
-  const variants = [variant, { ...variant, system: today }];
   return [false, true].some((hints) =>
-    (["decimal", "binary"] as const).some((prefix) =>
-      variants.some((it) => render({ ...request, variant: it, edition, hints, prefix }) === text),
+    (["decimal", "binary"] as const).some(
+      (prefix) => render({ ...request, variant, hints, prefix }) === text,
     ),
   );
 }

@@ -5,7 +5,6 @@ import type { Worksheet } from "../sheet/document/parse-worksheet.ts";
 import { type FrontMatter, writeFrontMatter } from "../sheet/document/slots.ts";
 import { modelAnswer } from "../sheet/model-answer.ts";
 import { assumptionValues, type Overrides } from "../task/assumption-values.ts";
-import { answerInEdition } from "./answer-in-edition.ts";
 import { boxSection } from "./box-table.ts";
 
 const BASE_UNITS = {
@@ -17,22 +16,21 @@ const BASE_UNITS = {
   bandwidth: " B/s",
 } as const;
 
-/** The reference design as a worksheet with the format, version, edition and assumptions of another worksheet. */
+/** The reference design as a worksheet with the assumptions of another worksheet. */
 export function ourSheetLike(
   subject: Subject,
   front: FrontMatter,
   rows: Worksheet["rows"],
 ): string {
   const { system, task } = subject;
-  const { format, version, edition = 1 } = front;
   const set = changedAssumptions(subject, { front, rows });
   const { dataModel, api } = modelAnswer(system);
   return [
-    writeFrontMatter({ format, system: system.slug, version, edition, set }),
+    writeFrontMatter({ system: system.slug, set }),
     `## Data model\n\n~~~text\n${dataModel}\n~~~`,
     `## API\n\n~~~text\n${api}\n~~~`,
     `## Boxes\n\n${boxSection(calculateOurs(subject)).join("\n")}`,
-    ...answerInEdition(system.design ?? task, subject.edition)
+    ...task.answer
       .split(/^(?=## )/m)
       .filter((section) => /^## (?:Requests|Background jobs|Questions)/.test(section)),
   ].join("\n\n");

@@ -5,6 +5,7 @@ import { parseWorksheet } from "../sheet/document/parse-worksheet.ts";
 import { NO_DESIGN } from "../sheet/document/read-design-parts.ts";
 import { readableLine } from "../sheet/drawing/readable-line.ts";
 import type { NumberedLine } from "../text/numbered-line.ts";
+import { readDesign } from "../sheet/read-design.ts";
 
 /** A step or diagnostic parsed from a line, reduced to a string key for comparison. */
 interface Fact {
@@ -14,12 +15,12 @@ interface Fact {
 
 /**
  * Rewrites a worksheet's steps from bracket attributes to plain phrases, without changing its grade. A step keeps
- * its brackets if the worksheet's edition would parse its phrases differently.
+ * its brackets if its phrases would be read differently.
  */
 export function readableSheet(subject: Subject, text: string): string {
   const sheet = parseWorksheet(text);
   const { requests, jobs } = sheet.design ?? NO_DESIGN;
-  const stored = subject.format.read(subject, sheet);
+  const stored = readDesign(subject, sheet);
   let edits: NumberedLine[] = [];
   for (const { line, text: stepName } of [...requests.flatMap(({ lines }) => lines), ...jobs]) {
     const readable = readableLine(stepName);
@@ -27,7 +28,7 @@ export function readableSheet(subject: Subject, text: string): string {
   }
   while (edits.length > 0) {
     const printed = withEdits(text, edits);
-    const read = subject.format.read(subject, parseWorksheet(printed));
+    const read = readDesign(subject, parseWorksheet(printed));
     // Compare diagnostics first: the parser stops at a line it must ask about, so later steps would differ too.
     const noteChanges = differences(notesIn(stored), notesIn(read));
     const misread =
@@ -40,11 +41,10 @@ export function readableSheet(subject: Subject, text: string): string {
   return text;
 }
 
-function notesIn({ problems, remarks, proposals, newlyRead = [] }: Design): Fact[] {
+function notesIn({ problems, remarks, proposals }: Design): Fact[] {
   return [
     ...[...problems, ...remarks].map(({ line, rule }) => ({ line, key: rule })),
     ...proposals.map(({ lines, rule }) => ({ line: lines[0], key: rule })),
-    ...newlyRead.map(({ line }) => ({ line, key: "newly read" })),
   ];
 }
 

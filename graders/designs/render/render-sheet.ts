@@ -1,5 +1,5 @@
 import type { Prefix } from "../quantity/format-quantity.ts";
-import { type FrontMatter, SLOT_IDS, writeFrontMatter } from "../sheet/document/slots.ts";
+import { SLOT_IDS, writeFrontMatter } from "../sheet/document/slots.ts";
 import { modelAnswer } from "../sheet/model-answer.ts";
 import { tableName } from "../sheet/tables/match-entities.ts";
 import type { System } from "../task/system.ts";
@@ -18,8 +18,6 @@ export interface MarkdownRequest {
   /** Includes the unscored practice estimates even if `hints` is off. */
   readonly hasPractice?: boolean;
   readonly katas: Readonly<System["katas"]>;
-  /** The edition of the rules to render for, if older than the one that new worksheets get. */
-  readonly edition?: number | undefined;
 }
 
 /** The template data of the design's sections. */
@@ -32,33 +30,17 @@ export interface DesignRows {
 /** Maximum number of related katas that `story.md.hbs` lists. */
 const KATAS_IN_STORY = 5;
 
-/** The parts of a sheet that depend on its format. */
-export interface FormatParts {
-  readonly format: FrontMatter["format"];
-  readonly edition?: number;
-  /** The data of the design's sections, or false if the sheet has none. */
-  readonly design: DesignRows | false;
-  /** The model answer's drawn diagram, for a sheet that has a slot for one. */
-  readonly diagram?: string;
-}
-
 /** Renders a worksheet as Markdown. Deterministic: the same definition and overrides give the same bytes. */
-export function renderSheet(
-  request: MarkdownRequest,
-  { format, edition = 1, design, diagram = "" }: FormatParts,
-): string {
+export function renderSheet(request: MarkdownRequest, design: DesignRows): string {
   const { variant, audience, prefix } = request;
   const { system, overrides } = variant;
-  const { slug, version, conventions } = system;
+  const { slug, conventions } = system;
   const isBare = audience === "candidate" && !request.hints && request.hasPractice !== true;
-  const isStory = design !== false && design.story !== false;
+  const isStory = design.story !== false;
   const data = {
     ...system,
     frontMatter: writeFrontMatter({
-      format,
       system: slug,
-      version,
-      edition,
       set: overrides,
     }),
     changed: Object.entries(overrides).map(([name, value]) => ({ name, value })),
@@ -70,7 +52,7 @@ export function renderSheet(
     katas: request.katas.slice(0, isStory ? KATAS_IN_STORY : undefined),
     hasSource: hasSource(system),
     design,
-    ...partsOf(request, diagram),
+    ...partsOf(request),
   };
   const text = fillTemplate(`${isStory ? "story" : audience}.md.hbs`, data);
   return `${text.replace(/\n{3,}/g, "\n\n").trimEnd()}\n`;
@@ -81,14 +63,14 @@ function hasSource({ estimates }: System): boolean {
   return Object.values(estimates).some(({ source }) => source !== "kata");
 }
 
-function partsOf({ variant, audience, hints }: MarkdownRequest, diagram: string): object {
+function partsOf({ variant, audience, hints }: MarkdownRequest): object {
   const { system } = variant;
   switch (audience) {
     case "candidate":
       return { hints, answer: Object.fromEntries(SLOT_IDS.map((id) => [id, ""])) };
     case "answers":
       return {
-        answer: { ...modelAnswer(system), diagram },
+        answer: modelAnswer(system),
         ...answerParts(variant),
       };
   }

@@ -73,11 +73,6 @@ test("a problem without a statement gets the same sections from its definition",
     expect(blank).toContain(sentence);
 });
 
-test("a worksheet of an older edition does not get a statement that asks for more", () => {
-  expect(renderBlank(createVariant(UBER))).toContain("Retries can arrive 1 day late");
-  expect(renderBlank(createVariant(UBER), 2)).not.toContain("1 day");
-});
-
 test("an answer follows the interview, and leaves out what its design does not use", () => {
   const answer = answerOf(UBER);
   expect(answer.match(/(?<=^## ).*/gm)?.join(", ")).toBe(
@@ -112,7 +107,6 @@ test.for([
 test("a candidate's prose stands beside our statement, and beside what breaks next", () => {
   const blank = renderBlank(createVariant(UBER)).replaceAll("```text\n", "```text\nMy words.\n");
   const { prose } = gradeWorksheet(UBER, parseWorksheet(blank), {
-    hints: false,
     threshold: 60,
     reveal: true,
   });

@@ -1,20 +1,17 @@
 import type { DesignTask } from "../task/design-parts.ts";
-import type { Edition } from "../task/editions/edition.ts";
-import { TIMED_WORK } from "../task/editions/behavior-changes.ts";
-import { isInForce } from "../task/editions/editions.ts";
 import { codeList, dataGuarantees } from "./data-rows.ts";
 import type { TaskFigures } from "./task-figures.ts";
 import type { Provider } from "../task/provider-schema.ts";
 import { providersIn } from "../task/providers.ts";
 
 /** The sentences below the load table: internal requests, devices that follow a hot key, heavy work, and providers. */
-export function loadFacts(task: DesignTask, edition: Edition, figures: TaskFigures): string[] {
+export function loadFacts(task: DesignTask, figures: TaskFigures): string[] {
   const { say } = figures;
   const facts: string[] = [];
   const internal = Object.keys(task.requests).filter((id) => task.requests[id]?.isInternal);
   if (internal.length > 0)
     facts.push(`A worker or a queue starts ${codeList(internal)}, not a user.`);
-  for (const { pushedTo = "" } of isInForce(TIMED_WORK, edition) ? task.hotKeys : []) {
+  for (const { pushedTo = "" } of task.hotKeys) {
     const crowd = task.requests[pushedTo]?.devices?.crowd;
     if (crowd !== undefined)
       facts.push(
@@ -33,11 +30,10 @@ export function loadFacts(task: DesignTask, edition: Edition, figures: TaskFigur
 }
 
 /** The sentences below the data table: how fresh the data must be, and how long to keep it. */
-export function dataFacts(task: DesignTask, edition: Edition, figures: TaskFigures): string[] {
+export function dataFacts(task: DesignTask, figures: TaskFigures): string[] {
   const { say } = figures;
   const facts = dataGuarantees(task, figures);
-  const { readLimits = [], retention = [] } =
-    (isInForce(TIMED_WORK, edition) && task.dataFlow) || {};
+  const { readLimits = [], retention = [] } = task.dataFlow || {};
   for (const { data, in: request, within } of readLimits) {
     const general = task.data[data]?.fresh?.within;
     if (general === undefined || figures.value(general) !== figures.value(within))

@@ -1,13 +1,11 @@
 import { expect, test } from "vitest";
-import { renderBlank, renderMarkdown } from "../../worksheets/render-markdown.ts";
+import { renderMarkdown } from "../../worksheets/render-markdown.ts";
 import { PACKAGE_ROOT } from "../../files/package-root.ts";
 import { loadSystem } from "../authoring/open/load-system.ts";
 import { amountsOf } from "../task/amounts.ts";
-import { NEWEST_EDITION } from "../task/editions/editions.ts";
 import { findSystems } from "../task/find-systems.ts";
 import { isPractice } from "../task/key-estimates.ts";
 import { createVariant } from "../task/variant.ts";
-import { adoptEdition } from "./adopt-edition.ts";
 import { loadRows } from "./load-rows.ts";
 import { taskFigures } from "./task-figures.ts";
 
@@ -64,18 +62,6 @@ test.for([...findSystems(PACKAGE_ROOT).keys()])(
     );
   },
 );
-
-test("the sheet of a task with older rules states them itself, also once it has been upgraded", () => {
-  const system = loadSystem(PACKAGE_ROOT, "url-shortener");
-  const first = renderBlank(
-    createVariant({ ...system, design: { ...system.design!, edition: 1 } }),
-  );
-  expect(first).toMatch(/## Design\n[^]*`sql` \| 30K reads/);
-  expect(first).not.toMatch(/over 100% of its capacity|NOTATION/);
-  expect(adoptEdition(first, NEWEST_EDITION, system)).toContain("over 100% of its capacity");
-  const blank = blankOf("url-shortener");
-  expect(adoptEdition(blank, NEWEST_EDITION, system)).toBe(blank);
-});
 
 test("a figure that is near an estimate only by chance is stated", () => {
   const { system, values } = createVariant(loadSystem(PACKAGE_ROOT, "ticket-booking"));

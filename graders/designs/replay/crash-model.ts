@@ -30,7 +30,7 @@ export function crashModelOf(blueprint: Blueprint, requirement: Requirement): Cr
   const all = programsOf(
     { ...route, steps: route.steps.filter(isTaken) },
     effect,
-    finishingPolicy(blueprint, route, effect),
+    finishingPolicy(blueprint, route),
   );
   const stops = stopsThatLose(blueprint, route, effect);
   const repairReads = repairReadsFor(blueprint, requirement, stops);

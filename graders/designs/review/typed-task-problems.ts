@@ -4,21 +4,20 @@ import type { Place } from "../task/definition-text.ts";
 import type { DesignTask } from "../task/design-parts.ts";
 import { withoutPeriod } from "../text/without-period.ts";
 import { statementOf } from "./wording/word.ts";
+import { allQuestions, placedQuestions } from "../task/all-questions.ts";
 
-/** The definition keys that hold word lists, which only plain-English steps use. */
-const WORD_FIELDS = ["synonyms", "with", "without", "under", "keys", "column", "shows"];
-
-/** Validates a design problem for typed steps: it must have no word lists, and use only attributes that exist. */
+/** Validates that a design problem uses only attributes that exist. */
 export function typedTaskProblems(task: DesignTask): [Place, string][] {
-  const ofQuestions = Object.entries(task.questions).flatMap(
-    ([id, { at, options }]): [Place, string][] => {
+  const ofQuestions = placedQuestions(task).flatMap(
+    ([place, { at, options }]): [Place, string][] => {
+      const [, id] = place;
       const ids = new Set(options.flatMap((option) => option.id ?? []));
       const isNamed = at === undefined || (ids.size === options.length && !isAttributeName(id));
       return isNamed
         ? []
         : [
             [
-              ["questions", id],
+              place,
               "a question at a step needs an id for each option, and a name that is no general attribute",
             ],
           ];
@@ -32,16 +31,14 @@ function problemsIn(task: DesignTask, value: unknown, place: Place): [Place, str
   if (Array.isArray(value) && parent === "has") {
     const problems = value.flatMap(
       (it: string) =>
-        attributeProblem(task, field ?? "", it === "by" ? "by:key" : it.replace(/^[<>~]/, "")) ??
-        [],
+        attributeProblem(
+          { ...task, questions: allQuestions(task) },
+          field ?? "",
+          it === "by" ? "by:key" : it.replace(/^[<>~]/, ""),
+        ) ?? [],
     );
     return problems.map((it) => [place, withoutPeriod(statementOf(it))]);
   }
-  if (
-    (Array.isArray(value) && value.length > 0 && WORD_FIELDS.includes(field ?? "")) ||
-    (field === "how" && value === "adding")
-  )
-    return [[place, "typed steps are not matched by words; use `has`, or a question at a step"]];
   if (typeof value !== "object" || value === null) return [];
   return Object.entries(value).flatMap(([key, child]) =>
     problemsIn(task, child, [...place, Array.isArray(value) ? Number(key) : key]),

@@ -2,21 +2,16 @@ import type { Blueprint, Route } from "../calculate/blueprint.ts";
 import type { Latencies } from "../calculate/latencies.ts";
 import type { Calculation } from "../calculate/calculation.ts";
 import { sum } from "../quantity/score.ts";
-import type { Edition } from "../task/editions/edition.ts";
-import { isInForce } from "../task/editions/editions.ts";
 import type { Topic } from "../task/topics.ts";
 import { whileKeysAreOpen } from "./capacity/shard-keys.rule.ts";
-import { type Check, countsIn, type DraftFinding, type Finding } from "./check.ts";
+import type { Check, DraftFinding, Finding } from "./check.ts";
 import { RULE_MESSAGES } from "./look-up.ts";
 import { RULES } from "./rule-list.ts";
 import type { Rule, RuleStage, Submission } from "./rule.ts";
 
 /** Runs the rules that check whether each request and job can work at all. */
 export function checkSteps(blueprint: Blueprint): Check[] {
-  const checks = rulesOf("steps", blueprint.edition).flatMap(({ topic, check }) =>
-    about(topic, check(blueprint)),
-  );
-  return inEdition(blueprint.edition, checks);
+  return rulesOf("steps").flatMap(({ topic, check }) => about(topic, check(blueprint)));
 }
 
 /** Runs the per-request rules, such as freshness and deadlines. `isWhole` means that all requests are drawn and work. */
@@ -27,13 +22,13 @@ export function checkGuarantees(
   topics?: readonly Topic[],
 ): Finding[] {
   const findings: Finding[] = [];
-  for (const { topic, needsAllRequests, find } of rulesOf("request", blueprint.edition, topics)) {
+  for (const { topic, needsAllRequests, find } of rulesOf("request", topics)) {
     const mayOnlyAsk = needsAllRequests === true && !isWhole;
     for (const finding of find(blueprint, route))
       if (!mayOnlyAsk || (finding.asks !== undefined && finding.ifNone === undefined))
         findings.push({ topic, ...finding });
   }
-  return findings.filter((finding) => countsIn(blueprint.edition, finding));
+  return findings;
 }
 
 /**
@@ -46,19 +41,15 @@ export function checkRules(
   topics?: readonly Topic[],
 ): Check[] {
   const checks: Check[] = [];
-  for (const { topic, needsAllRequests, check } of rulesOf("design", blueprint.edition, topics))
-    if (isWhole || needsAllRequests !== true)
-      checks.push(...inEdition(blueprint.edition, about(topic, check(blueprint))));
+  for (const { topic, needsAllRequests, check } of rulesOf("design", topics))
+    if (isWhole || needsAllRequests !== true) checks.push(...about(topic, check(blueprint)));
   return isWhole ? checks : checks.filter(({ faults }) => faults.length > 0);
 }
 
 /** Runs the capacity rules, at the peak and in each failure scenario. */
 export function checkCapacity(calculation: Calculation): Check[] {
-  const { edition } = calculation.blueprint;
-  const checks = rulesOf("load", edition).flatMap(({ topic, check }) =>
-    about(topic, check(calculation)),
-  );
-  return whileKeysAreOpen(inEdition(edition, checks)).map((check) => ({
+  const checks = rulesOf("load").flatMap(({ topic, check }) => about(topic, check(calculation)));
+  return whileKeysAreOpen(checks).map((check) => ({
     ...check,
     faults: check.faults.map((finding) => withBudgetNote(calculation, finding)),
   }));
@@ -73,17 +64,13 @@ function withBudgetNote({ budget }: Calculation, finding: Finding): Finding {
 }
 
 export function checkIncidents(calculation: Calculation): Check[] {
-  const rules = rulesOf("incidents", calculation.blueprint.edition);
+  const rules = rulesOf("incidents");
   return rules.flatMap(({ topic, check }) => about(topic, check(calculation)));
 }
 
 /** Runs the rules on cost, the design problem's questions, the tables and the API. */
 export function checkSheet(submission: Submission): Check[] {
-  const { edition } = submission.calculation.blueprint;
-  const checks = rulesOf("sheet", edition).flatMap(({ topic, check }) =>
-    about(topic, check(submission)),
-  );
-  return inEdition(edition, checks);
+  return rulesOf("sheet").flatMap(({ topic, check }) => about(topic, check(submission)));
 }
 
 /** Turns each check's `shareOfOthers` into a weight, relative to the total weight of the checks that have a fixed one. */
@@ -95,15 +82,10 @@ export function withFinalWeights(checks: readonly Check[]): Check[] {
   );
 }
 
-/** The rules that apply in an edition, in the order of `RULES`. */
-export function rulesInForce(edition: Edition): Rule[] {
-  return RULES.filter(({ since }) => isInForce({ sinceEdition: since }, edition));
-}
-
 /** What the rules could not verify about a whole design. */
 export function unverifiedClaimsOf(blueprint: Blueprint, latencies: Latencies): DraftFinding[] {
   const unverifiedClaims: DraftFinding[] = [];
-  for (const { topic, takesOnTrust } of rulesInForce(blueprint.edition))
+  for (const { topic, takesOnTrust } of RULES)
     for (const claim of takesOnTrust?.(blueprint, latencies) ?? [])
       unverifiedClaims.push({ ...claim, topic });
   return unverifiedClaims;
@@ -117,21 +99,13 @@ function about(topic: Topic, checks: Check | Check[]): Check[] {
   }));
 }
 
-/** Drops the findings that were introduced after this edition. */
-function inEdition(edition: Edition, checks: readonly Check[]): Check[] {
-  return checks.map((check) => ({
-    ...check,
-    faults: check.faults.filter((finding) => countsIn(edition, finding)),
-  }));
-}
-
-/** Returns the rules of a stage that apply in an edition, limited to `topics` if given. */
+/** Returns the rules of a stage, limited to `topics` if given. */
 function rulesOf<Name extends RuleStage["stage"]>(
   stage: Name,
-  edition: Edition,
   topics?: readonly Topic[],
 ): (Rule & { stage: Name })[] {
-  return rulesInForce(edition).filter(
+  const rules: readonly Rule[] = RULES;
+  return rules.filter(
     (rule): rule is Rule & { stage: Name } =>
       rule.stage === stage && (topics?.includes(rule.topic) ?? true),
   );

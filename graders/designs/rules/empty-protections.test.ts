@@ -201,13 +201,13 @@ test.for<[title: string, slug: string, edits: Edit[], challenge: string, state: 
     "failed",
   ],
 ])("%s", ([, slug, edits, challenge, state]) => {
-  const { design } = gradeEdited(slug, { edits }, { edition: 4 });
+  const { design } = gradeEdited(slug, { edits });
   expect(design!.challenges.find(({ id }) => id === challenge)?.state).toBe(state);
 });
 
 test("a failed optional incident costs its challenge, but not the pass", () => {
   const edited = { wrongDesign: "retry-storm", edits: [] };
-  const { design, reached } = gradeEdited("online-auction", edited, { edition: 4 });
+  const { design, reached } = gradeEdited("online-auction", edited);
   expect(design!.challenges.filter(({ state }) => state !== "passed")).toMatchObject([
     { id: "bidInterrupted", reasons: [{ rule: "challenge-waits-for-incident" }] },
   ]);

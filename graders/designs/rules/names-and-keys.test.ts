@@ -3,8 +3,8 @@ import { gradeEdited } from "../../fixtures/design-sheet.ts";
 
 type Edit = [string, string];
 
-function grade(slug: string, edits: Edit[], edition = 4) {
-  return gradeEdited(slug, { edits }, { edition, skipsIncidents: true });
+function grade(slug: string, edits: Edit[]) {
+  return gradeEdited(slug, { edits }, { skipsIncidents: true });
 }
 
 function stateOf(slug: string, challenge: string, ...edits: Edit[]): string | undefined {
@@ -12,11 +12,10 @@ function stateOf(slug: string, challenge: string, ...edits: Edit[]): string | un
 }
 
 test.for([
-  ["Temporal API", "service", 4, true],
-  ["Camunda", "service", 4, true],
-  ["Flows", "Camunda", 4, false],
-  ["Temporal API", "service", 3, false],
-] as const)("%s of the kind %s in edition %i loses work: %s", ([name, kind, edition, loses]) => {
+  ["Temporal API", "service", true],
+  ["Camunda", "service", true],
+  ["Flows", "Camunda", false],
+] as const)("%s of the kind %s loses work: %s", ([name, kind, loses]) => {
   const edits: Edit[] = [
     ["| Tweet service", `| ${name} | ${kind} |\n| Tweet service`],
     [
@@ -25,7 +24,7 @@ test.for([
     ],
     ["Tweet service-->>Client: 201\n  Tweets DB-)Kafka: relay", `${name}->>Kafka: send`],
   ];
-  const { checks } = grade("twitter", edits, edition).design!;
+  const { checks } = grade("twitter", edits).design!;
   const { faults } = checks.find(({ id }) => id === "crash")!;
   expect(faults.some(({ rule }) => rule === "dual-write")).toBe(loses);
 });
@@ -67,8 +66,8 @@ test.for([
   ["mode=add", "together", "passed"],
 ])("a write with %s before a key with commit=%s: %s", ([how, commit, state]) => {
   const edit: Edit = [
-    "] + write bookings [key=caller",
-    `, ${how}]\nBooking API->>Booking DB: write bookings [key=caller, commit=${commit}`,
+    " + write bookings [key=caller",
+    ` [${how}]\nBooking API->>Booking DB: write bookings [key=caller, commit=${commit}`,
   ];
   expect(stateOf("hotel-booking", "sentTwice", edit)).toBe(state);
 });

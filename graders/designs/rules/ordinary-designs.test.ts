@@ -35,7 +35,7 @@ function openChallenges({ column = "status", provider = "APNs", paymentKey = "tr
     },
     jobs: "",
   };
-  const { challenges } = gradeChanged("uber", changes, { edition: 4 }).design!;
+  const { challenges } = gradeChanged("uber", changes).design!;
   return challenges.filter(({ state }) => state !== "passed").map(({ id }) => id);
 }
 
@@ -72,35 +72,31 @@ test.for([
     Sweeper->>Jobs DB: update runs only if status is unchanged
     Jobs DB-)Run queue: relay
     end`;
-  const { checks } = gradeChanged(
-    "job-scheduler",
-    { requests: { dispatch }, jobs },
-    { edition: 4 },
-  ).design!;
+  const { checks } = gradeChanged("job-scheduler", { requests: { dispatch }, jobs }).design!;
   expect(checks.find(({ id }) => id === "crash")!.faults.map(({ rule }) => rule)).toEqual(rules);
 });
 
 test("a booking need not send its price", () => {
   const edits: [string, string][] = [[", quotedTotal}", "}"]];
-  expect(gradeEdited("hotel-booking", { edits }, { edition: 4 }).reached).toBe(true);
+  expect(gradeEdited("hotel-booking", { edits }).reached).toBe(true);
 });
 
 test("a question that costs only points comes after what blocks the pass", () => {
   const edits: [string, string][] = [
     ["[guard=state] + write bids", "[guard=unique, mode=overwrite] + write bids"],
   ];
-  const { subject, sheet: stated } = editedSheet("online-auction", { edits }, 4);
+  const { subject, sheet: stated } = editedSheet("online-auction", { edits });
   const boxes = stated.design.boxes.filter(({ text }) => !text.startsWith("policy:"));
   const sheet = { ...stated, design: { ...stated.design, boxes } };
-  const report = gradeWorksheet(subject.system, sheet, { hints: false, threshold: 60, edition: 4 });
+  const report = gradeWorksheet(subject.system, sheet, { threshold: 60 });
   const calculation = calculateSheet(subject, sheet);
-  const findings = findingsOf(report.design!, calculation, subject.format);
+  const findings = findingsOf(report.design!, calculation);
   const toDo = leftToDo(report, calculation.blueprint, findings);
   expect(toDo.slice(-2).map(({ says }) => says.rule)).toEqual(["ask-id-source", "ask-policy"]);
 });
 
 test("an optional incident costs only a challenge about the request that it strikes", () => {
   const edited = { wrongDesign: "reloads-reach-the-gateway", edits: [] };
-  const { challenges } = gradeEdited("ticket-booking", edited, { edition: 4 }).design!;
+  const { challenges } = gradeEdited("ticket-booking", edited).design!;
   expect(challenges.filter(({ state }) => state !== "passed")).toMatchObject([{ id: "seatMap" }]);
 });

@@ -75,7 +75,6 @@ test.for<[string, RideLabels]>([
   ["endless-claim", { expire: assign("set=currentTripID:null, where=status:offered") }],
 ])("%s: %j", ([rule, labels]) => {
   expect(rulesIn(judgeRides(labels))).toEqual([rule]);
-  expect(rulesIn(judgeRides(labels, 3))).toEqual([rule]);
 });
 
 test("a condition on a hold's status, without the values that it sets, is on your word", () => {

@@ -10,8 +10,8 @@ import { gradeWorksheet } from "../../worksheets/grade-worksheet.ts";
 
 const SEEN = "write seen [] add the new links";
 
-function rulesAt(check: string, slug: string, changes: Changes, edition = 4): string[] {
-  const { checks } = gradeChanged(slug, changes, { edition }).design!;
+function rulesAt(check: string, slug: string, changes: Changes): string[] {
+  const { checks } = gradeChanged(slug, changes).design!;
   return checks.find(({ id }) => id === check)!.faults.map(({ rule }) => rule);
 }
 
@@ -26,8 +26,6 @@ test("kata adds shards until a large tenant's shard has room", () => {
     isUnsized: true,
   };
   expect(rulesAt("peak", "job-scheduler", changes)).toEqual([]);
-  // No edition blames the user for a size that kata chose.
-  expect(rulesAt("peak", "job-scheduler", changes, 3)).toEqual([]);
 });
 
 test.for([
@@ -48,7 +46,7 @@ test.for([
     ["route=by:host", route],
     ["deliver [ack=after] when", `deliver [ack=after, ${route}] when`],
   ];
-  expect(gradeEdited("web-crawler", { edits }, { edition: 4 }).reached).toBe(isOwned);
+  expect(gradeEdited("web-crawler", { edits }).reached).toBe(isOwned);
 });
 
 test("a write to a third table does not repair a due time that commits before its run", () => {
@@ -59,10 +57,9 @@ test("a write to a third table does not repair a due time that commits before it
 });
 
 test.for([
-  ["together", 4, []],
-  ["separate", 4, ["split-commit"]],
-  ["separate", 3, []],
-] as const)("a job's row with commit=%s, in edition %i", ([commit, edition, rules]) => {
+  ["together", []],
+  ["separate", ["split-commit"]],
+] as const)("a job's row with commit=%s", ([commit, rules]) => {
   const finish = `Driver->>Gateway: finish
     Gateway->>Trip service: finish
     Trip service->>Trips DB: write trips + write assignments
@@ -72,7 +69,7 @@ test.for([
     Payment worker->>Payment provider: call [key=row]
     Payment worker->>Trips DB: write payments [state=done]
     end`;
-  expect(rulesAt("crash", "uber", { requests: { finish }, jobs }, edition)).toEqual(rules);
+  expect(rulesAt("crash", "uber", { requests: { finish }, jobs })).toEqual(rules);
 });
 
 test("skipped estimates cost no pass, even if the total is below the pass mark", () => {
@@ -80,16 +77,14 @@ test("skipped estimates cost no pass, even if the total is below the pass mark",
     [SEEN, "write seen [state=pending]"],
     ["Fetcher: read hosts", "Seen filter: read hosts"],
   ];
-  const { subject, sheet } = editedSheet("web-crawler", { edits }, 4);
+  const { subject, sheet } = editedSheet("web-crawler", { edits });
   const skipped = {
     ...sheet,
     rows: new Map(),
     front: { ...sheet.front!, areEstimatesSkipped: true as const },
   };
   const report = gradeWorksheet(subject.system, skipped, {
-    hints: false,
     threshold: 60,
-    edition: 4,
   });
   expect(report.total.points).toBeLessThan(60);
   expect(report.reached).toBe(true);

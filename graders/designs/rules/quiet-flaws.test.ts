@@ -118,7 +118,7 @@ test.for<[title: string, slug: string, edits: Edit[], unpassed: Record<string, s
   ],
   ["one server numbers a chat", "whatsapp", [LOCAL_COUNTER], {}],
 ])("%s", ([, slug, edits, unpassed]) => {
-  const { design } = gradeEdited(slug, { edits }, { edition: 4, skipsIncidents: true });
+  const { design } = gradeEdited(slug, { edits }, { skipsIncidents: true });
   const open = design!.challenges.filter(
     ({ state, reasons }) => state !== "passed" && reasons[0]?.rule !== "incident-not-checked",
   );

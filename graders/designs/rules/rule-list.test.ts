@@ -1,6 +1,5 @@
 import { readdirSync } from "node:fs";
 import { expect, test } from "vitest";
-import { DRAFT_EDITION } from "../task/editions/editions.ts";
 import { QUESTION_MESSAGES } from "./ask.ts";
 import { RULES } from "./rule-list.ts";
 import type { Rule } from "./rule.ts";
@@ -32,8 +31,7 @@ test("no two rules share the ID of a message or of a check", () => {
   expect(checks).toEqual([...new Set(checks)]);
 });
 
-test.for(LISTED)("$title holds in an edition, and has examples", ({ since, messages }) => {
-  expect(since).toBeLessThanOrEqual(DRAFT_EDITION.number);
+test.for(LISTED)("$title has examples", ({ messages }) => {
   const withParams = Object.entries(messages).filter(([, { word }]) => word.length > 0);
   expect(withParams.filter(([, { examples = [] }]) => examples.length === 0)).toEqual([]);
 });

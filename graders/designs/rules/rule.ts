@@ -21,8 +21,6 @@ export type Rule<Messages = RuleMessages> = RuleStage & {
   readonly title: string;
   /** What the rule is about. Its findings fail the challenge that covers this topic. */
   readonly topic: Topic;
-  /** The first edition in which the rule applies. On an older worksheet, it is only advice. */
-  readonly since: number;
   /** A sentence for the instructions of a new worksheet, if candidates could not otherwise know the rule. */
   readonly statement?: string;
   /** The rule's findings and questions, by ID. Scripts and wrong designs refer to these IDs, so they never change. */

@@ -4,7 +4,7 @@ import { gradeChanged, gradeEdited } from "../../fixtures/design-sheet.ts";
 
 /* Correct designs that differ from our answers in ways that a rule could mistake for a flaw. */
 
-const OPTIONS = { edition: 5, skipsIncidents: true };
+const OPTIONS = { skipsIncidents: true };
 
 test.for([
   ["GET /v1/payments/{orderID}", []],

@@ -58,7 +58,7 @@ function scorer(key: string): Edit[] {
 function runKey(column: string): Edit[] {
   return [
     ["runs(", `runs(${column} pk, `],
-    ["state=pending, twoOwners=job-and-time", "state=pending, guard=unique"],
+    ["state=pending", "state=pending, guard=unique"],
   ];
 }
 
@@ -81,7 +81,7 @@ const FAST_PATH = after(
 );
 
 function rulesOf(slug: string, edits: Edit[]): string[] {
-  const { design } = gradeEdited(slug, { edits }, { edition: 4, skipsIncidents: true });
+  const { design } = gradeEdited(slug, { edits }, { skipsIncidents: true });
   const findings = design!.checks.flatMap(({ faults }) => faults).filter(({ isGate }) => isGate);
   const doubts = design!.challenges.flatMap((it) =>
     it.state === "on-your-word" ? it.reasons : [],

@@ -11,6 +11,6 @@ export interface StepSearch {
   readonly ifNone: NonNullable<Finding["ifNone"]>;
   /** The step at which to ask. By default, the first candidate. */
   readonly at?: Step | undefined;
-  /** The label of the choice "no step shows this". If set, kata asks even when there is no candidate step. */
-  readonly unseen?: string | undefined;
+  /** Whether an earlier step may do the job of a named step that is drawn, but comes too late. */
+  readonly mayBeEarlier?: boolean;
 }

@@ -4,8 +4,8 @@ import { ANSWER_LINES } from "../sheet/tables/answer-lines.ts";
 
 type Edit = [string, string];
 
-function failuresOf(slug: string, edits: Edit[], edition = 4) {
-  const { checks } = gradeEdited(slug, { edits }, { edition, skipsIncidents: true }).design!;
+function failuresOf(slug: string, edits: Edit[]) {
+  const { checks } = gradeEdited(slug, { edits }, { skipsIncidents: true }).design!;
   return checks
     .flatMap(({ faults }) => faults)
     .filter((it) => it.isQuestion !== true)
@@ -150,9 +150,8 @@ test.for<[string, string, Edit[], string]>([
     [["Kafka-)Fan-out: deliver [ack=after]", ""]],
     "worker-not-fed",
   ],
-])("fails from the fourth edition: %s", ([, slug, edits, rule]) => {
+])("fails: %s", ([, slug, edits, rule]) => {
   expect(failuresOf(slug, edits)).toContain(rule);
-  expect(failuresOf(slug, edits, 3)).not.toContain(rule);
 });
 
 test("a position that names its server is a registry", () => {
@@ -186,6 +185,5 @@ test.for<[string, string, Edit[]]>([
     [["assignments [guard=state", "assignments [guard=state, column=drivers.status"]],
   ],
 ])("passes: %s", ([, slug, edits]) => {
-  for (const edition of [3, 4])
-    expect(gradeEdited(slug, { edits }, { edition, skipsIncidents: true }).reached).toBe(true);
+  expect(gradeEdited(slug, { edits }, { skipsIncidents: true }).reached).toBe(true);
 });

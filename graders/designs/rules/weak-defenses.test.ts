@@ -8,11 +8,11 @@ const HOLD = `${DB} write seats [guard=state] held`;
 const REPLY = "Booking service-->>Fan: 201";
 const LINK = "Web servers->>URL store: write links [id=counter";
 
-function rulesAfter(slug: string, edits: Edit[], edition: number): string[] {
-  const { design } = gradeEdited(slug, { edits }, { edition, skipsIncidents: true });
+function rulesAfter(slug: string, edits: Edit[]): string[] {
+  const { design } = gradeEdited(slug, { edits }, { skipsIncidents: true });
   expect(design!.isComputed).toBe(true);
   const gates = design!.checks.flatMap(({ faults }) => faults).filter(({ isGate }) => isGate);
-  expect(gates.filter(({ challenge }) => edition === 4 && challenge === undefined)).toEqual([]);
+  expect(gates.filter(({ challenge }) => challenge === undefined)).toEqual([]);
   return [...new Set(gates.map(({ rule, note }) => note?.rule ?? rule))];
 }
 
@@ -99,7 +99,6 @@ test.for<[title: string, slug: string, edits: Edit[], flawed: string, sound: str
 )("%s", ([, slug, edits, flawed, sound, rule]) => {
   const filled = (value: string): Edit[] =>
     edits.map(([from, to]) => [from, to.replace("@", value)]);
-  expect(rulesAfter(slug, filled(flawed), 4)).toContain(rule);
-  expect(rulesAfter(slug, filled(sound), 4)).toEqual([]);
-  expect(rulesAfter(slug, filled(flawed), 3)).not.toContain(rule);
+  expect(rulesAfter(slug, filled(flawed))).toContain(rule);
+  expect(rulesAfter(slug, filled(sound))).toEqual([]);
 });

@@ -1,35 +1,27 @@
 import type { Blueprint } from "../calculate/blueprint.ts";
 import { type Step, stepNameOf } from "../design/design.ts";
 import { attributeValue } from "../task/attributes.ts";
-import { STEP_PICK, UNSEEN } from "../task/further-attributes.ts";
+import { STEP_PICK } from "../task/further-attributes.ts";
 import { arrowOf, askFor, placeOf } from "./ask.ts";
 import type { Finding } from "./check.ts";
 import type { StepSearch } from "./step-search.ts";
-import { ACCEPTS_UNSUPPORTED_ANSWERS } from "../task/editions/behavior-changes.ts";
-import { isInForce } from "../task/editions/editions.ts";
-
-/** The default label for `StepSearch.unseen`. */
-export const NOT_SHOWN = "My design does this in a way that the worksheet does not show";
 
 /**
  * Asks which of the candidate steps does something. Returns the picked steps (empty if the author says none, or there
- * is no candidate), or else the question. If the search offers `unseen`, call `isUnseen` first.
+ * is no candidate), or else the question.
  */
 export function whichStep(
   blueprint: Blueprint,
   candidates: readonly Step[],
-  { attribute, question, ifNone, unseen, at = candidates[0] }: StepSearch,
+  { attribute, question, ifNone, at = candidates[0] }: StepSearch,
 ): Step[] | Finding {
-  const offersUnseen =
-    unseen !== undefined && isInForce(ACCEPTS_UNSUPPORTED_ANSWERS, blueprint.edition);
-  if (at === undefined || (candidates.length === 0 && !offersUnseen)) return [];
+  if (at === undefined || candidates.length === 0) return [];
   const answered = blueprint.steps.find(({ attributes }) => Object.hasOwn(attributes, attribute));
   const answer = attributeValue(answered?.attributes ?? {}, attribute);
   if (answer === "none") return [];
   const picked = pickedSteps(blueprint, candidates, attribute);
   if (picked.length > 0) return picked;
   const choices = stepChoices(blueprint, candidates);
-  if (offersUnseen) choices[UNSEEN] = unseen;
   const finding = askFor(answered ?? at, attribute, question, { ...choices, ...STEP_PICK.choices });
   return { ...finding, ifNone };
 }
@@ -67,17 +59,6 @@ export function stepChoices(
     choices[value] ??= meaning;
   }
   return choices;
-}
-
-/**
- * Whether the author has answered a "which step?" question with "the worksheet does not show
- * it", in an edition that accepts that answer.
- */
-export function isUnseen(blueprint: Blueprint, attribute: string): boolean {
-  return (
-    isInForce(ACCEPTS_UNSUPPORTED_ANSWERS, blueprint.edition) &&
-    answersTo(blueprint, attribute).includes(UNSEEN)
-  );
 }
 
 /** Returns all of the author's answers to the "which step?" question stored under `attribute`, from any step. */

@@ -10,10 +10,9 @@ import { parseWorksheet } from "./document/parse-worksheet.ts";
 import { readDesign } from "./read-design.ts";
 
 const system = loadSystem(PACKAGE_ROOT, "uber");
-const subject = defaultSubject(system, undefined, 4);
+const subject = defaultSubject(system);
 const variant = createVariant(system);
 const WHOLE = renderMarkdown({
-  edition: 4,
   variant,
   prefix: "decimal",
   hints: false,

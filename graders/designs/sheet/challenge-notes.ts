@@ -59,8 +59,9 @@ function linesWithNotes({
   questions,
   policy = [],
 }: DesignParts): NumberedLine[] {
-  const all = [...outside, ...quoted, ...questions, ...policy];
-  return [...new Map(all.map((it) => [it.line, it])).values()].toSorted((a, b) => a.line - b.line);
+  return [...outside, ...quoted, ...questions, ...policy]
+    .toSorted((a, b) => a.line - b.line)
+    .filter(({ line }, at, all) => line !== all[at + 1]?.line);
 }
 
 /** Appends a note to the worksheet's section "Challenges", and adds that section if it is missing. */

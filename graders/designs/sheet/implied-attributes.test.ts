@@ -1,7 +1,8 @@
 import { expect, test } from "vitest";
-import { editedSheet, gradeChanged, gradeEdited } from "../../fixtures/design-sheet.ts";
 import { asksFor, fails, findingsIn } from "../../fixtures/findings.ts";
-import { judgeDesign } from "../review/verdict/judge-design.ts";
+import { gradeAsking, gradeChanged, gradeEdited } from "../../fixtures/design-sheet.ts";
+import { modelAnswer } from "./model-answer.ts";
+import { SHORTENER } from "../../fixtures/round-sheets.ts";
 
 const QUICK = { skipsIncidents: true };
 
@@ -81,15 +82,8 @@ test.each([
 ])(
   "the status %s in the API, with the answer “%s” to the task's question",
   (status, letter, rules) => {
-    const { subject, sheet } = editedSheet(
-      "url-shortener",
-      {
-        edits: [["-> 302", `-> ${status}`]],
-      },
-      3,
-    );
-    const design = { ...sheet.design, questions: [{ line: 1, text: `status: ${letter}` }] };
-    const verdict = judgeDesign(subject, { ...sheet, design }, QUICK);
+    const api = modelAnswer(SHORTENER).api.replace("-> 302", `-> ${status}`);
+    const verdict = gradeAsking("url-shortener", { api, questions: `status: ${letter}` }).design;
     expect(findingsIn(verdict, "question.status").map(({ rule }) => rule)).toEqual(rules);
   },
 );
@@ -126,10 +120,6 @@ test.each([
   ["2s", ["scenario-not-handled"]],
 ])("the policy's timeout of %s as the deadline for a slow shard", (timeout, rules) => {
   expect(
-    rulesOf(
-      "search-engine",
-      ["policy: ", `policy: timeout=${timeout}, `],
-      ["slow=hedge, timeout=150ms, ", ""],
-    ),
+    rulesOf("search-engine", ["policy: ", `policy: timeout=${timeout}, `], ["timeout=150ms, ", ""]),
   ).toEqual(rules);
 });

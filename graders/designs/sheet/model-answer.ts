@@ -40,5 +40,5 @@ function decisionLine({ question, choice, because, options }: Decision): string 
 }
 
 function bottleneckLine({ say, fixes }: Bottleneck): string {
-  return `- ${say} We answer with ${fixes.map((fix) => fix.say).join(", and with ")}.`;
+  return `- ${say} We answer with ${fixes.join(", and with ")}.`;
 }

@@ -9,7 +9,7 @@ import { fillStatement } from "../task/statement-text.ts";
 export function ourProse(
   system: System,
 ): Readonly<Record<"requirements" | "decisions" | "bottlenecks", string>> {
-  const { statement, answer = "" } = system.design ?? {};
+  const { statement, answer } = system.design;
   const nextToBreak = plainLines(answerProse(answer).parts.nextToBreak);
   if (statement === undefined) {
     // An earlier version of a design problem has no statement, so use its lists. It may still share

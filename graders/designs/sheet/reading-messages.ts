@@ -1,11 +1,8 @@
 import { settingPhrase } from "./phrases/take-clauses.ts";
-import { BOX_KINDS } from "../task/capacities.ts";
 import { inEveryFrontEnd, inNotation, type Message, type Messages } from "../text/message.ts";
 import { DRAWING_NAMES, type DrawingFormat } from "./document/drawing-names.ts";
 import { STATEMENT_MESSAGES } from "./statement-messages.ts";
 
-const KINDS = BOX_KINDS.join(", ");
-const USE_A_KIND = `Use one of these kinds: ${KINDS}.`;
 const TRACE_AS_SEQUENCE =
   "Trace the request as a `sequenceDiagram`, and write a step as `Caller->>Box: what it does`.";
 
@@ -26,18 +23,6 @@ export const READING = {
   }),
   "too-many-joined-steps": ({ max }: { max: number }): Message => ({
     what: `A diagram has at most ${max} steps, and each \`+\` adds one.`,
-  }),
-  "box-without-kind": ({ box }: { box: string }): Message => ({
-    what: `You have not said what kind of box ${box} is.`,
-    action: { ...inNotation(USE_A_KIND), app: "Choose its kind." },
-  }),
-  "box-kind-unknown": ({ box, kind }: { box: string; kind: string }): Message => ({
-    what: `${box} has the kind "${kind}", which kata does not know.`,
-    action: { ...inNotation(USE_A_KIND), app: "Choose another kind." },
-  }),
-  "box-is-column-store": ({ box }: { box: string }): Message => ({
-    what: `kata has no numbers for column stores, so it treats ${box} as a key-value store.`,
-    action: inEveryFrontEnd("Batch your writes to it."),
   }),
   "box-kind-read-as": (p: { box: string; product: string; kind: string }): Message => ({
     what: `kata has no numbers for "${p.product}", so it treats ${p.box} as the kind \`${p.kind}\`.`,
@@ -74,9 +59,6 @@ export const READING = {
   }),
   "box-shards-read-as-partitions": ({ box }: { box: string }): Message => ({
     what: `kata took the shards of ${box} to be partitions. One machine holds many partitions, so only the number of machines sets its capacity.`,
-  }),
-  "box-replicas-unused": ({ box }: { box: string }): Message => ({
-    what: `In this worksheet's edition, kata takes the size of ${box} from one number of machines, and ignores its shards and replicas.`,
   }),
   "box-replicas-read-as": (p: { box: string; shards: number; replicas: number }): Message => ({
     what: `kata took ${p.box} to have ${p.shards} × ${p.replicas} replicas = ${p.shards * p.replicas} machines. Replicas share their requests, but each must apply every change to the data in their memory.`,
@@ -115,23 +97,6 @@ export const READING = {
   }): Message => ({
     what: `"${written}" could be ${boxes.join(" or ")}.`,
     action: inEveryFrontEnd("Write the whole name."),
-  }),
-  "box-name-unknown": ({
-    written,
-    boxes,
-  }: {
-    written: string;
-    boxes: readonly string[];
-  }): Message => ({
-    what: `"${written}" is not in the table of boxes.`,
-    action: {
-      ...inNotation(
-        boxes.length === 0
-          ? `Add it to the table with one of the kinds ${KINDS}.`
-          : `Use one of ${boxes.join(", ")}, or add it to the table with one of the kinds ${KINDS}.`,
-      ),
-      app: "Add a box with this name, or send the step to another box.",
-    },
   }),
   "request-read-as-job": ({
     heading,
@@ -195,18 +160,8 @@ export const READING = {
   "steps-read-as-miss": (p: { box: string }): Message => ({
     what: `kata assumes that the steps up to the write to ${p.box} run only if this read misses.`,
   }),
-  "phrase-suggested": (p: { phrases: readonly string[]; words?: string }): Message => ({
-    what: [
-      p.words === undefined
-        ? "kata does not guess."
-        : `kata cannot tell what “${p.words}” means here, so in this worksheet's edition it does not count.`,
-      ...(p.phrases.length > 0
-        ? [`Did you mean \`${p.phrases.join("` or `")}\`?`]
-        : ["If it is only a comment, put `//` before it."]),
-    ].join(" "),
-  }),
-  "phrase-not-read": (p: { notation: string }): Message => ({
-    what: `In this worksheet's edition, the label of this arrow is a comment. To make it count, write \`${p.notation}\`.`,
+  "phrase-suggested": (p: { phrases: readonly string[] }): Message => ({
+    what: `kata does not guess. Did you mean \`${p.phrases.join("` or `")}\`?`,
   }),
   "batch-inside-comment": (p: { timer: string }): Message => ({
     what: "Only a comment mentions batches, so kata counts this step once for each request.",

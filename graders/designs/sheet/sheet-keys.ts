@@ -1,7 +1,5 @@
 import type { BoundModel } from "../design/bound-model.ts";
 import type { SheetKeys } from "../design/design.ts";
-import type { Edition } from "../task/editions/edition.ts";
-import { FIRST_EDITION } from "../task/editions/editions.ts";
 import type { System } from "../task/system.ts";
 import { normalizeName } from "../text/names.ts";
 import { matchByNames } from "./api/match-operations.ts";
@@ -16,17 +14,12 @@ import { askedEntities } from "./tables/asked-entities.ts";
 const latest = new WeakMap<System, { source: string; keys: SheetKeys }>();
 
 /** Reads the worksheet's data model and API: the columns of each table, and the text of each operation. */
-export function sheetKeys(
-  system: System,
-  sheet: Worksheet,
-  edition: Edition = FIRST_EDITION,
-  aliases: TableAliases = [],
-): SheetKeys {
+export function sheetKeys(system: System, sheet: Worksheet, aliases: TableAliases = []): SheetKeys {
   const { slots } = sheet;
-  const entities = askedEntities(system, sheet, edition);
+  const entities = askedEntities(system, sheet);
   const { body = "", line = 1 } = slots.get("dataModel") ?? {};
   const api = slots.get("api")?.body ?? "";
-  const source = JSON.stringify([edition.number, line, body, api, aliases]);
+  const source = JSON.stringify([line, body, api, aliases]);
   const known = latest.get(system);
   if (known?.source === source && known.keys.model.entities === entities) return known.keys;
   const keys = readKeys(system, bindModel(body, line, entities, aliases), api);

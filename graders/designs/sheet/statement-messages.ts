@@ -95,9 +95,6 @@ export const STATEMENT_MESSAGES = {
     what: `kata ignored this answer, because "${written}" is not a question of the problem.`,
     action: inEveryFrontEnd("Tick the answer under its question."),
   }),
-  "wrong-answer-ignored": (p: { written: string; consequence: string }): Message => ({
-    what: `This edition ignores the answer "${p.written}". It would be wrong: ${p.consequence}.`,
-  }),
   "answer-not-read": ({ written }: { written: string }): Message => ({
     what: `kata ignored the answer "${written}" in this place.`,
     action: inEveryFrontEnd("Tick the answer under its question."),

@@ -1,11 +1,10 @@
 import fc from "fast-check";
 import { format } from "prettier";
 import { expect, test } from "vitest";
-import { PACKAGE_ROOT } from "../../files/package-root.ts";
 import { defaultSubject } from "../../fixtures/default-subject.ts";
+import { askingSystem } from "../../fixtures/design-sheet.ts";
 import { judgeToy } from "../../fixtures/toy-design.ts";
 import { renderMarkdown } from "../../worksheets/render-markdown.ts";
-import { loadSystem } from "../authoring/open/load-system.ts";
 import { TIME_UNITS } from "../quantity/units.ts";
 import { judgeDesign } from "../review/verdict/judge-design.ts";
 import { textOf } from "../review/wording/word.ts";
@@ -16,10 +15,9 @@ import { setDataMeaning } from "./edit/edit-data-lines.ts";
 import { policyOf, setPolicy } from "./edit/edit-policy.ts";
 import { readDesign } from "./read-design.ts";
 
-const system = loadSystem(PACKAGE_ROOT, "url-shortener");
-const subject = defaultSubject(system, undefined, 3);
+const system = askingSystem("url-shortener");
+const subject = defaultSubject(system);
 const OURS = renderMarkdown({
-  edition: 3,
   variant: createVariant(system),
   prefix: "decimal",
   hints: false,

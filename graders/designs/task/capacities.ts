@@ -67,21 +67,12 @@ const NETWORK = { bytesPerSecond: 625 * MB };
 const SERVER = { ...NETWORK, connections: 100_000, waitingCalls: 2_000 };
 const DISK = { ...NETWORK, role: "store", dollarsPerTB: 100 } as const;
 
-/**
- * The capacities of the first edition. See editions/later-editions.ts for changes, and docs/reference/capacities.md for
- * sources.
- */
+/** What one machine of each kind can do. docs/reference/capacities.md has the sources. */
 export const CAPACITIES: Readonly<Record<BoxKind, Capacity>> = {
   client: { role: "outside", latencyMs: 0 },
   cdn: { role: "proxy", latencyMs: 20 },
-  balancer: {
-    ...NETWORK,
-    role: "proxy",
-    latencyMs: 1,
-    reads: 50_000,
-    connections: 100_000,
-    dollarsPerMonth: 150,
-  },
+  // Like a CDN, a load balancer is a managed service that grows by itself.
+  balancer: { role: "proxy", latencyMs: 1 },
   gateway: {
     ...NETWORK,
     role: "proxy",

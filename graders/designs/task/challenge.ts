@@ -1,14 +1,13 @@
 import { z } from "zod";
 import { type Lesson, LESSONS } from "../text/lessons.ts";
 import { Condition } from "./condition.ts";
-import { Id, sinceEdition, SkillId, Text } from "./fields.ts";
+import { Id, SkillId, Text } from "./fields.ts";
 
 /** Selects findings by name, and optionally by their request and their data. */
 export const Coverage = z.strictObject({
   findings: z.array(Text).min(1),
   in: z.array(Id).min(1).optional(),
   data: z.array(Id).min(1).optional(),
-  sinceEdition,
 });
 export type Coverage = z.infer<typeof Coverage>;
 

@@ -2,12 +2,8 @@ import { z } from "zod";
 import { BOX_KINDS } from "./capacities.ts";
 import { Id, Text } from "./fields.ts";
 
-/*
- * The schema of the conditions that a design problem can put on a design. The fields of type
- * `Words` apply only to worksheet format 2.
- */
+/* The schema of the conditions that a design problem can put on a design. */
 
-export const Words = z.array(Text).default([]);
 export const BoxKind = z.enum(BOX_KINDS);
 
 export const StepName = z
@@ -16,8 +12,6 @@ export const StepName = z
     /^(?:(?:read|write|work|call|visit) [a-z][A-Za-z0-9]*|hold|push|send)$/,
     "must be read <data>, write <data>, work <name>, call <provider>, visit <provider>, hold, push or send",
   );
-
-const isAbsent = z.boolean().default(false);
 
 export const StepCondition = z.strictObject({
   step: StepName.optional(),
@@ -46,18 +40,13 @@ export const StepCondition = z.strictObject({
       "unapproved",
       "informed",
       "acknowledged",
-      "adding",
     ])
     .optional(),
   has: z.record(Id, z.array(Text).min(1)).optional(),
-  with: Words,
-  inNotes: z.boolean().default(false),
-  under: Words,
-  without: Words,
   before: z.array(StepName).default([]),
   insteadOf: StepName.optional(),
   after: z.array(StepName).optional(),
-  isAbsent,
+  isAbsent: z.boolean().default(false),
 });
 
 export type StepCondition = z.infer<typeof StepCondition>;
@@ -73,24 +62,11 @@ export const FieldCondition = z.strictObject({
 });
 export type FieldCondition = z.infer<typeof FieldCondition>;
 
-export const ColumnCondition = z.strictObject({
-  table: Id,
-  column: z.array(Text).min(1),
-  isUnique: z.boolean().default(false),
-  isAbsent,
-});
-export const OperationCondition = z.strictObject({
-  operation: Id,
-  shows: z.array(Text).min(1),
-  isAbsent,
-});
 export const ShardKeyCondition = z.strictObject({ data: Id, shardKey: z.array(Id).min(1) });
 export const QueueCondition = z.strictObject({ noSharedQueue: z.tuple([Id, Id]) });
 
 export const Condition = z.union([
   FieldCondition,
-  ColumnCondition,
-  OperationCondition,
   ShardKeyCondition,
   QueueCondition,
   StepCondition,

@@ -16,8 +16,7 @@ export class DefinitionText {
   readonly #lineEnds: readonly number[];
   readonly #root: Node | undefined;
 
-  constructor(text: string) {
-    const source = text.replace(/^\uFEFF/, "");
+  constructor(source: string) {
     this.#lineEnds = Array.from(source.matchAll(/\n/g), ({ index }) => index);
     const tooDeep = findDeepNesting(source);
     const errors: ParseError[] = [];

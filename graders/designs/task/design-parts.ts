@@ -2,9 +2,8 @@ import { z } from "zod";
 import { Challenge } from "./challenge.ts";
 import { DataFlow } from "./data-flow.ts";
 
-import { BoxKind, Condition, Conditions, StepName, StepCondition, Words } from "./condition.ts";
-import { NEWEST_EDITION } from "./editions/editions.ts";
-import { Amount, Id, since, sinceEdition, SkillId, Text } from "./fields.ts";
+import { BoxKind, Condition, Conditions, StepName, StepCondition } from "./condition.ts";
+import { Amount, Id, SkillId, Text } from "./fields.ts";
 import { LogicQuestion } from "./logic-question.ts";
 import { Lookup } from "./lookup.ts";
 import { LETTERS } from "./option-letters.ts";
@@ -17,18 +16,14 @@ import { TaskIncident } from "./incident.ts";
 /* The schema of a definition's `design`: the data, requests and load from which a design is calculated. */
 
 export const ShardKey = z.strictObject({
-  synonyms: Words,
   hotShare: z.number().min(0).max(1).default(0),
   scatters: z.array(Id).default([]),
-  scattersUnless: z
-    .array(z.strictObject({ request: Id, takes: StepName, sinceEdition }))
-    .optional(),
+  scattersUnless: z.array(z.strictObject({ request: Id, takes: StepName })).optional(),
 });
 
 export const Data = z.strictObject({
   label: Text,
   entity: Id.optional(),
-  synonyms: Words,
   size: Amount,
   total: Amount,
   hot: Amount.optional(),
@@ -40,15 +35,12 @@ export const Data = z.strictObject({
   batchRows: Amount.optional(),
   batchFiles: Amount.optional(),
   perMachine: Amount.optional(),
-  once: z
-    .strictObject({ keys: Words, guard: Id.optional(), conditionOn: z.array(Id).optional() })
-    .optional(),
+  once: z.strictObject({ guard: Id.optional(), conditionOn: z.array(Id).optional() }).optional(),
   fresh: z
     .strictObject({
       within: Amount,
       after: z.array(Id).default([]),
       unless: Conditions,
-      isVital: z.boolean().default(false),
       isVersioned: z.boolean().optional(),
     })
     .optional(),
@@ -78,13 +70,10 @@ export const Request = z.strictObject({
   percentile: z.int().min(50).max(99).optional(),
   maxAge: Amount.optional(),
   clientPeriod: Amount.optional(),
-  coreSinceEdition: sinceEdition,
   isInternal: z.boolean().default(false),
   ways: z.array(z.record(StepName, Amount)).min(1),
   counts: z.record(StepName, Amount).default({}),
-  order: z
-    .array(z.strictObject({ first: StepName, next: StepName, why: Text, sinceEdition }))
-    .default([]),
+  order: z.array(z.strictObject({ first: StepName, next: StepName, why: Text })).default([]),
   waitsFor: z.record(StepName, Text).default({}),
   neverWaitsFor: z.record(StepName, Text).default({}),
   mustFollow: z.array(StepName).default([]),
@@ -94,11 +83,11 @@ export const Request = z.strictObject({
   possibleIds: Amount.optional(),
   contested: z.array(Id).default([]),
   compares: z.record(Id, z.array(Text).min(1)).optional(),
-  together: z.array(z.strictObject({ data: Id, other: Id, why: Text, sinceEdition })).optional(),
+  together: z.array(z.strictObject({ data: Id, other: Id, why: Text })).optional(),
   races: z
     .array(z.strictObject({ data: Id, before: StepName.optional(), unless: Conditions }))
     .optional(),
-  private: z.strictObject({ data: z.array(Id).min(1), sinceEdition }).optional(),
+  private: z.strictObject({ data: z.array(Id).min(1) }).optional(),
   deadlines: z.record(StepName, Amount).default({}),
   flaws: z
     .array(
@@ -108,7 +97,6 @@ export const Request = z.strictObject({
         why: Text,
         skill: SkillId.optional(),
         isQuestion: z.boolean().default(false),
-        sinceEdition,
       }),
     )
     .default([]),
@@ -130,7 +118,6 @@ export type Claim = z.infer<typeof Claim>;
 /** Heavy computation, such as resizing. */
 export const Work = z.strictObject({
   label: Text,
-  synonyms: Words,
   perMachine: Amount,
   takes: Amount,
   kind: z.literal("gpu").optional(),
@@ -146,7 +133,6 @@ export const HotKey = z.strictObject({
   isOrdered: z.boolean().default(false),
   by: z.array(Id).min(1).optional(),
   spreadBy: z.array(Id).optional(),
-  isVital: z.boolean().default(false),
 });
 
 export const Question = z.strictObject({
@@ -154,7 +140,6 @@ export const Question = z.strictObject({
   skill: SkillId.optional(),
   at: z.array(StepCondition).min(1).optional(),
   about: Id.optional(),
-  lastEdition: z.int().positive().optional(),
   unsupported: Text.optional(),
   assumes: Text.optional(),
   isVital: z.boolean().default(false),
@@ -178,7 +163,6 @@ export const Question = z.strictObject({
               lacks: Text,
               anyOf: z.array(Condition).min(1),
               show: Text.optional(),
-              sinceEdition,
             }),
           )
           .default([]),
@@ -231,7 +215,8 @@ export const DesignTask = z.strictObject({
   windows: z.array(SlidingWindow).optional(),
   hotKeys: z.array(HotKey).default([]),
   incidents: z.record(Id, TaskIncident).optional(),
-  questions: z.record(Id, Question),
+  questions: z.record(Id, Question).default({}),
+  followUpQuestions: z.record(Id, Question).default({}),
   logic: z.record(Id, LogicQuestion).optional(),
   /** The text of `<slug>/answer.md`, which is filled in when the definition is read. */
   answer: z.string(),
@@ -241,25 +226,8 @@ export const DesignTask = z.strictObject({
    */
   statement: z.string().optional(),
   coreRequests: z.array(Id).min(1).max(4).optional(),
-  formerCoreRequests: z.array(Id).min(1).max(3).optional(),
   promises: z.array(Guarantee).optional(),
   challenges: z.array(Challenge).min(1).max(7).optional(),
   headlines: z.record(z.string(), z.union([Text, z.tuple([Text, Text])])).optional(),
-  since,
-  typedSince: since,
-  edition: z
-    .union([
-      z.int().positive(),
-      z
-        .literal("newest", "must be a whole number without quotes")
-        .transform(() => NEWEST_EDITION.number),
-    ])
-    .optional(),
 });
-export type DesignTask = z.infer<typeof DesignTask> & {
-  /**
-   * The multiple-choice questions that this edition does not ask, but an earlier edition did. Each is
-   * checked against the design's steps instead, or serves as a follow-up question.
-   */
-  readonly retiredQuestions?: Readonly<Record<string, Question>>;
-};
+export type DesignTask = z.infer<typeof DesignTask>;

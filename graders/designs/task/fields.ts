@@ -13,9 +13,3 @@ export const Amount = z.union([
   z.number().nonnegative().transform(String),
   Text.max(MAX_FORMULA_LENGTH),
 ]);
-
-/** The version of the definition that added a part. Worksheets started earlier are graded without that part. */
-export const since = z.int().positive().optional();
-
-/** The edition of the rules that added a part. Worksheets of an earlier edition are graded without that part. */
-export const sinceEdition = z.int().min(2).optional();

@@ -21,13 +21,13 @@ export function findConcept(item: Item, concept: Concept): Mention | undefined {
 }
 
 /** Like `findConcept`, for a list of phrases. A word that ends in `*` matches any ending. */
-export function findTerms(item: Item, terms: readonly string[]): Mention | undefined {
+function findTerms(item: Item, terms: readonly string[]): Mention | undefined {
   const mentions = allMentions(item, terms);
   return mentions.find(({ negated }) => !negated) ?? mentions[0];
 }
 
 /** Every mention of any of the terms. */
-export function allMentions(item: Item, terms: readonly string[]): Mention[] {
+function allMentions(item: Item, terms: readonly string[]): Mention[] {
   return terms.flatMap((term) => {
     const pattern = patternOf(term);
     if (pattern.length === 0) return [];

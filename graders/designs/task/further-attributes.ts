@@ -12,10 +12,10 @@ import { POLICY_ATTRIBUTES } from "./policy-attributes.ts";
 
 /* The step attributes that kata asks about only in some design problems or designs. */
 
-/** The answer to “Which step does this?” if the design does it, but none of its steps shows how. */
-export const UNSEEN = "unseen";
-
-/** The attribute that answers “Which step does this?”. Its value names a step, such as `job.write-seats`. */
+/**
+ * The attribute that answers “Which step does this?”. Its value names a step, such as `job.write-seats`.
+ * Stored worksheets can also have `unseen`, which picks no step.
+ */
 export const STEP_PICK: Attribute = {
   ask: "Which step does this?",
   choices: { none: "No step does this" },
@@ -192,11 +192,11 @@ export const RUNS = "runs";
  * of the design problem's own questions.
  */
 export function attributeOf(
-  { questions, retiredQuestions, logic = {}, requests }: DesignTask,
+  { questions, followUpQuestions, logic = {}, requests }: DesignTask,
   name: string,
 ): Attribute | undefined {
   if (isAttributeName(name)) return ATTRIBUTES[name];
-  const needs = Object.values({ ...questions, ...retiredQuestions }).flatMap(({ options }) =>
+  const needs = Object.values({ ...questions, ...followUpQuestions }).flatMap(({ options }) =>
     options.flatMap((it) => it.needs),
   );
   const flaws = Object.values(requests).flatMap((request) => request.flaws);

@@ -20,8 +20,6 @@ interface Change {
 /** A change that breaks one promise, and the finding that it must get. */
 interface Breach extends Change {
   readonly rule: string;
-  /** The change for the fourth edition, if this breach is found only through a ticked answer. */
-  readonly withoutTicks?: Change;
 }
 
 /**
@@ -35,7 +33,6 @@ const BROKEN_CHALLENGES: Record<string, Record<string, Change>> = JSON.parse(
 function findingsOf({ design }: WorksheetReport) {
   return withStepsSettled(design!)
     .checks.flatMap(({ faults }) => faults)
-    .filter(({ isQuestion }) => isQuestion !== true)
     .map(({ rule }) => rule);
 }
 
@@ -46,51 +43,32 @@ describe.each(systemSources(PACKAGE_ROOT).map(({ slug }) => slug))("%s", (slug) 
     ? JSON.parse(readFileSync(file, "utf8"))
     : {};
   const checked = promises.filter(({ isChecked }) => isChecked);
-  const ours = new Map<number, string[]>();
-  const findingsOfOurs = (edition: number) => {
-    if (!ours.has(edition)) ours.set(edition, findingsOf(gradeChanged(slug, {}, { edition })));
-    return ours.get(edition);
-  };
+  let ours: string[] | undefined;
 
   test("has a design that breaks it for each promise that counts as checked", () => {
     expect(Object.keys(breaches).toSorted()).toEqual(checked.map(({ id }) => id).toSorted());
   });
 
-  test.for(checked)(
-    "kata finds that it is not true that $that",
-    ({ id, sinceEdition = 2, lastEdition }) => {
-      const { wrongDesign, edits = [], rule, withoutTicks } = breaches[id]!;
-      const skipsIncidents = !(rule in INCIDENTS_RULE.messages);
-      for (const edition of new Set([sinceEdition, Math.max(sinceEdition, 3)])) {
-        const broken = gradeEdited(slug, { wrongDesign, edits }, { edition, skipsIncidents });
-        expect(findingsOfOurs(edition)).not.toContain(rule);
-        expect(findingsOf(broken)).toContain(rule);
-      }
-      if (lastEdition !== undefined) return;
-      // In editions without ticked answers, accept any fault: another rule or an open question may
-      // be what stops the broken design from passing.
-      const drawn = { edits: [], ...(withoutTicks ?? breaches[id]) };
-      expect(
-        gradeEdited(slug, drawn, { skipsIncidents }).design!.checks.flatMap(({ faults }) => faults),
-      ).not.toEqual([]);
-    },
-  );
+  test.for(checked)("kata finds that it is not true that $that", ({ id }) => {
+    const { wrongDesign, edits = [], rule } = breaches[id]!;
+    const skipsIncidents = !(rule in INCIDENTS_RULE.messages);
+    ours ??= findingsOf(gradeChanged(slug, {}));
+    expect(ours).not.toContain(rule);
+    expect(findingsOf(gradeEdited(slug, { wrongDesign, edits }, { skipsIncidents }))).toContain(
+      rule,
+    );
+  });
 
   test.for(challenges)(
     "the challenge $id can fail, and no broken promise passes it",
     (challenge) => {
       const names = challenge.covers.flatMap(({ findings }) => findings);
       const skipsIncidents = !names.some((name) => name.startsWith("incident."));
-      const ownBreaches = challenge.promises.flatMap((id) => breaches[id] ?? []);
-      const changes: Change[] = ownBreaches.map((it) => it.withoutTicks ?? it);
+      const changes: Change[] = challenge.promises.flatMap((id) => breaches[id] ?? []);
       const ownChange = BROKEN_CHALLENGES[slug]?.[challenge.id];
       if (ownChange !== undefined) changes.push(ownChange);
       const outcomes = changes.map(({ wrongDesign, edits = [] }) => {
-        const { design } = gradeEdited(
-          slug,
-          { wrongDesign, edits },
-          { edition: 4, skipsIncidents },
-        );
+        const { design } = gradeEdited(slug, { wrongDesign, edits }, { skipsIncidents });
         const { state, reasons } = design!.challenges.find(({ id }) => id === challenge.id)!;
         return state === "failed" || state === "needs-answer"
           ? "broken"

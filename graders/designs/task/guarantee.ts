@@ -1,6 +1,6 @@
 import { z } from "zod";
 import { Condition } from "./condition.ts";
-import { Id, sinceEdition, Text } from "./fields.ts";
+import { Id, Text } from "./fields.ts";
 
 /** A guarantee that the design problem's text requires of a design. A verdict lists those that kata has not checked. */
 export const Guarantee = z.strictObject({
@@ -11,7 +11,5 @@ export const Guarantee = z.strictObject({
   question: Id.optional(),
   shownBy: z.array(Condition).min(1).optional(),
   isUnstated: z.boolean().optional(),
-  sinceEdition,
-  lastEdition: z.int().positive().optional(),
 });
 export type Guarantee = z.infer<typeof Guarantee>;

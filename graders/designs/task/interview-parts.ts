@@ -1,7 +1,7 @@
 import { z } from "zod";
 import { SLUG_PATTERN } from "../../model/slug.ts";
 import { Condition } from "./condition.ts";
-import { Id, since, Text } from "./fields.ts";
+import { Id, Text } from "./fields.ts";
 
 /* The parts of a definition that an interview uses. */
 
@@ -33,7 +33,6 @@ export const Section = z.strictObject({
       skill: Text.optional(),
       answer: Text.optional(),
       level: z.enum(LEVELS),
-      since,
       needs: z.array(Condition).min(1).optional(),
       shared: z.boolean().optional(),
       when: z
@@ -45,14 +44,6 @@ export const Section = z.strictObject({
   redFlags: z.array(Text),
 });
 export type Section = z.infer<typeof Section>;
-
-/** A hard part of the system, which a candidate can choose to go deep on. */
-export const DeepDive = z.strictObject({
-  id: z.string().regex(SLUG_PATTERN, "must be kebab-case"),
-  title: Text,
-  about: z.array(Text).min(1).readonly(),
-});
-export type DeepDive = z.infer<typeof DeepDive>;
 
 export const Rubric = z.strictObject({
   id: Id,
@@ -68,7 +59,6 @@ export const Twist = z.strictObject({
   set: z.record(Id, Text).default({}),
   changes: z.array(Id),
   answer: Text.optional(),
-  since,
 });
 export type Twist = z.infer<typeof Twist>;
 

@@ -6,10 +6,10 @@ const SAME_KIND_PENALTY = 0.5;
 
 /**
  * Whether an estimate is for practice only, and earns no points. That applies to estimates outside
- * `leadEstimates`, provided that this version of the problem asks for at least one lead estimate.
+ * `leadEstimates`, provided that the problem asks for at least one lead estimate.
  */
 export function isPractice({ design, estimates }: System, id: string): boolean {
-  const lead = design?.leadEstimates ?? [];
+  const lead = design.leadEstimates ?? [];
   return id in estimates && !lead.includes(id) && lead.some((it) => estimates[it]?.asked);
 }
 
@@ -28,10 +28,21 @@ export function keyEstimates(system: System): string[] {
   return asked.filter((it) => chosen.includes(it)).map(([id]) => id);
 }
 
-export function withKeyEstimates(system: System): System {
-  const ids = keyEstimates(system);
+/**
+ * The problem as an interview's worksheet asks it.
+ * @param rowIds the worksheet's rows. One from an earlier release may list other estimates than today's key estimates.
+ */
+export function withKeyEstimates(system: System, rowIds: readonly string[]): System {
+  const listed = rowIds.filter((id) => Object.hasOwn(system.estimates, id));
+  const ids = listed.length === KEY_ESTIMATES ? listed : keyEstimates(system);
   const entries = Object.entries(system.estimates).map(
     ([id, estimate]) => [id, { ...estimate, asked: ids.includes(id) }] as const,
   );
-  return { ...system, estimates: Object.fromEntries(entries) };
+  const { design } = system;
+  const leadEstimates = design.leadEstimates && [...new Set([...design.leadEstimates, ...ids])];
+  return {
+    ...system,
+    estimates: Object.fromEntries(entries),
+    design: { ...design, leadEstimates },
+  };
 }

@@ -1,10 +1,8 @@
 import { z } from "zod";
-import { Words } from "./condition.ts";
 import { Amount, Text } from "./fields.ts";
 
 /** An outside service that the system calls. */
 export const Provider = z.strictObject({
-  synonyms: Words,
   label: Text.optional(),
   once: Text.optional(),
   latency: Amount,

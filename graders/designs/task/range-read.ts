@@ -1,5 +1,5 @@
 import { z } from "zod";
-import { Id, sinceEdition, Text } from "./fields.ts";
+import { Id, Text } from "./fields.ts";
 
 /** A range read by due time or by location. If a design sends it to a SQL or key-value store, an index must serve it. */
 export const RangeRead = z.strictObject({
@@ -9,6 +9,5 @@ export const RangeRead = z.strictObject({
   by: z.enum(["time", "place"]),
   finds: Text,
   isOnlyIfPolled: z.boolean().optional(),
-  sinceEdition,
 });
 export type RangeRead = z.infer<typeof RangeRead>;

@@ -2,6 +2,7 @@ import { existsSync } from "node:fs";
 import { basename, join } from "node:path";
 import { withLf } from "../../files/line-endings.ts";
 import { readInput } from "../../files/read-input.ts";
+import { decodeText } from "../../model/decode-text.ts";
 import { MAX_BYTES } from "../../model/input-limits.ts";
 import { withoutControls } from "../../model/without-controls.ts";
 import { invalidFile } from "./definition-error.ts";
@@ -12,7 +13,7 @@ import { invalidFile } from "./definition-error.ts";
  */
 export function readDefinitionFile(file: string, slug: string = basename(file, ".json")): string {
   try {
-    return withoutControls(withLf(readInput(file, MAX_BYTES.definition).toString()));
+    return withoutControls(withLf(decodeText(readInput(file, MAX_BYTES.definition))));
   } catch (error) {
     const message = `it cannot be read: ${(error as Error).message}`;
     throw invalidFile(slug, file, [{ line: 1, message }]);
@@ -34,12 +35,7 @@ export function readAnswerFile(definitionFile: string): string {
 export const STATEMENT_FILE = "task.md";
 
 export function readStatementFile(definitionFile: string): string | undefined {
-  return readBeside(definitionFile, STATEMENT_FILE)?.replace(/^\uFEFF/, "");
-}
-
-/** Reads our design for an earlier version of the problem. Undefined unless it differs from the next version's. */
-export function readEarlierAnswer(definitionFile: string, version: string): string | undefined {
-  return readBeside(definitionFile, `answer-${version}.md`);
+  return readBeside(definitionFile, STATEMENT_FILE);
 }
 
 export const WALK_THROUGH_FILE = "walk-through.md";

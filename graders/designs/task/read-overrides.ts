@@ -1,5 +1,6 @@
 import { resolve } from "node:path";
 import { readInput } from "../../files/read-input.ts";
+import { decodeText } from "../../model/decode-text.ts";
 import { MAX_BYTES } from "../../model/input-limits.ts";
 import { KataError } from "../../model/kata-error.ts";
 import { suggest } from "../../model/suggest.ts";
@@ -68,7 +69,7 @@ function readPair(text: string): [string, string] {
 function readSetFile(path: string, name: string): [string, string][] {
   let json: unknown;
   try {
-    json = JSON.parse(readInput(path, MAX_BYTES.setFile).toString());
+    json = JSON.parse(decodeText(readInput(path, MAX_BYTES.setFile)));
   } catch (error) {
     throw badOption("--set-file", name, (error as Error).message, error);
   }

@@ -5,7 +5,6 @@ import { FormulaError } from "../quantity/formula-error.ts";
 import { spokenCount, spokenTime } from "../quantity/spoken-figures.ts";
 import type { Amounts } from "./amounts.ts";
 import type { DesignTask } from "./design-parts.ts";
-import { isOlderThanTask } from "./editions/task-in-edition.ts";
 import type { System } from "./system.ts";
 import { withFigures } from "./with-figures.ts";
 
@@ -14,11 +13,11 @@ export const TASK_AMOUNT: RegExp = /\{\{task ([^{}]+?)( as percent)?\}\}/g;
 
 /**
  * Returns the text of a design problem's `task.md` below its title, with its placeholders unfilled. Undefined if
- * there is no such text, or if the worksheet has an older edition, which asks for less.
+ * there is no such text.
  */
-export function statementFor(task: DesignTask, edition: number): string | undefined {
+export function statementFor(task: DesignTask): string | undefined {
   const text = (task.statement ?? "").trim().replace(/^# .*/, "").trim();
-  if (text === "" || isOlderThanTask(task, edition)) return undefined;
+  if (text === "") return undefined;
   return /^## /m.test(text) ? text : `## Functional requirements\n\n${text}`;
 }
 

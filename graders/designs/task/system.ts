@@ -4,8 +4,8 @@ import { MAX_FORMULA_LENGTH } from "../quantity/parse-formula.ts";
 import { Condition } from "./condition.ts";
 import { DesignTask } from "./design-parts.ts";
 import { Essentials } from "./essentials.ts";
-import { Id, since, Text } from "./fields.ts";
-import { Clarification, DeepDive, Rubric, Section, Twist } from "./interview-parts.ts";
+import { Id, Text } from "./fields.ts";
+import { Clarification, Rubric, Section, Twist } from "./interview-parts.ts";
 
 /**
  * The schema of a design problem's definition, `templates/worksheets/systems/<slug>.json`. It
@@ -21,23 +21,15 @@ const KataSlug = z
 export const Source = z.enum(["seed", "course", "kata"]);
 export type Source = z.infer<typeof Source>;
 
-/** Keywords that show that an answer covers an idea. `*` matches any word ending. */
-export const Keywords = z.strictObject({
-  id: Id.optional(),
-  say: Text.optional(),
-  any: z.array(Text).min(1),
-  weight: z.number().positive().default(1),
-});
+/** Keywords that show that a text is about an idea. `*` matches any word ending. */
+export const Keywords = z.strictObject({ say: Text.optional(), any: z.array(Text).min(1) });
 export type Concept = z.infer<typeof Keywords>;
 
 /** A list of words is short for `{ "any": [...] }`. */
-const Concept = z.union([
-  Keywords.shape.any.transform((any): Concept => ({ any, weight: 1 })),
-  Keywords,
-]);
+const Concept = z.union([Keywords.shape.any.transform((any): Concept => ({ any })), Keywords]);
 
-/** A concept with a display name, for reports and answer sheets. */
-export const NamedKeywords = Keywords.extend({ say: Text });
+/** Keywords with a display name, for reports and answer sheets. */
+const NamedKeywords = Keywords.extend({ say: Text });
 
 export const Requirement = z.strictObject({
   id: Id,
@@ -48,7 +40,6 @@ export const Requirement = z.strictObject({
   neededBy: Id.optional(),
   noApi: Text.optional(),
   source: Source.default("seed"),
-  since,
 });
 export type Requirement = z.infer<typeof Requirement>;
 
@@ -60,7 +51,6 @@ export const Assumption = z.strictObject({
   max: Text,
   source: Source,
   note: Text.optional(),
-  since,
 });
 export type Assumption = z.infer<typeof Assumption>;
 
@@ -77,7 +67,6 @@ export const Estimate = z.strictObject({
   source: Source,
   seedFigure: Text.optional(),
   note: Text.optional(),
-  since,
 });
 export type Estimate = z.infer<typeof Estimate>;
 
@@ -91,7 +80,6 @@ export const Column = z.strictObject({
   unlessKeyedBy: z.array(Text).min(1).optional(),
   synonyms: z.array(Text).default([]),
   required: z.boolean().default(true),
-  since,
 });
 export type Column = z.infer<typeof Column>;
 
@@ -112,7 +100,6 @@ export const Entity = z.strictObject({
   partitionBy: Text.optional(),
   required: z.boolean().default(true),
   source: Source.default("seed"),
-  since,
 });
 export type Entity = z.infer<typeof Entity>;
 
@@ -128,69 +115,11 @@ export const Operation = z.strictObject({
   http: Text,
   signature: Text,
   essentials: Essentials.optional(),
-  needs: z.array(NamedKeywords.extend({ lastEdition: z.int().positive().optional() })).default([]),
+  needs: z.array(NamedKeywords).default([]),
   required: z.boolean().default(true),
   source: Source.default("seed"),
-  since,
 });
 export type Operation = z.infer<typeof Operation>;
-
-/**
- * The roles that a diagram's components can have, most specific first. A label that matches
- * two roles gets the earlier one.
- */
-export const ROLES = [
-  "kgs",
-  "objectStore",
-  "cdn",
-  "dns",
-  "lb",
-  "gateway",
-  "cache",
-  "queue",
-  "search",
-  "worker",
-  "db",
-  "service",
-  "client",
-  "external",
-] as const;
-export type ComponentRole = (typeof ROLES)[number];
-
-export const Component = z.strictObject({
-  id: Id,
-  label: Text,
-  role: z.enum(ROLES),
-  duty: Text,
-  replicas: z.int().positive().default(1),
-  redundancy: Text.optional(),
-  since,
-});
-export type Component = z.infer<typeof Component>;
-
-export const Edge = z.strictObject({
-  from: Id,
-  to: Id,
-  label: Text.optional(),
-  async: z.boolean().default(false),
-  both: z.boolean().default(false),
-  since,
-});
-export type Edge = z.infer<typeof Edge>;
-
-/** A path that a diagram must have. `from`, `via` and `to` name components, which match by role. */
-export const Flow = z.strictObject({
-  id: Id,
-  label: Text,
-  from: Id,
-  to: Id,
-  via: z.array(Id).default([]),
-  words: z.array(Text).default([]),
-  critical: z.boolean(),
-  async: z.boolean().default(false),
-  since,
-});
-export type Flow = z.infer<typeof Flow>;
 
 export const Decision = z.strictObject({
   id: Id,
@@ -209,77 +138,47 @@ export const Decision = z.strictObject({
   choice: Text,
   because: Text,
   skill: Text.optional(),
-  concepts: z.array(Concept).default([]),
   followUps: z.array(Text).default([]),
   deep: z.boolean().default(false),
   source: Source.default("seed"),
-  since,
 });
 export type Decision = z.infer<typeof Decision>;
 
 export const Bottleneck = z.strictObject({
   id: Id,
   say: Text,
-  risk: Concept.default({ any: [], weight: 1 }),
-  fixes: z
-    .array(
-      z.union([NamedKeywords, Text.transform((say) => ({ say, any: [] as string[], weight: 1 }))]),
-    )
-    .min(1),
+  fixes: z.array(Text).min(1),
   source: Source.default("seed"),
-  since,
 });
 export type Bottleneck = z.infer<typeof Bottleneck>;
 
-/** For each earlier version, the values that differed from the next version's, keyed by their paths. */
-export const Earlier = z.record(
-  z.string().regex(/^[1-9]\d*$/, "must be the number of a version"),
-  z.record(z.string(), z.unknown()),
-);
-
-export const System = z
-  .strictObject({
-    slug: Slug,
-    title: Text,
-    version: z.int().positive(),
-    prompt: Text,
-    level: z.enum(["beginner", "intermediate", "advanced"]),
-    conventions: z
-      .strictObject({
-        prefix: z.enum(["decimal", "binary"]),
-        monthDays: z.literal(30),
-        yearDays: z.literal(365),
-      })
-      .default({ prefix: "decimal", monthDays: 30, yearDays: 365 }),
-    clarifications: z.array(Clarification).default([]),
-    requirements: z.array(Requirement).min(1),
-    assumptions: z.record(Id, Assumption),
-    estimates: z.record(Id, Estimate),
-    entities: z.array(Entity).min(1),
-    operations: z.array(Operation).min(1),
-    design: DesignTask.optional(),
-    components: z.array(Component).default([]),
-    edges: z.array(Edge).default([]),
-    flows: z.array(Flow).default([]),
-    decisions: z.array(Decision).min(1),
-    bottlenecks: z.array(Bottleneck).default([]),
-    twists: z.array(Twist).min(1),
-    deepDives: z.array(DeepDive).min(2).max(4).optional(),
-    sections: z.array(Section).min(1),
-    rubric: z.array(Rubric).min(1),
-    katas: z.array(z.strictObject({ slug: KataSlug, trains: Text })),
-    pitfalls: z.array(Text).default([]),
-    sources: z.array(Text).min(1),
-  })
-  .refine(
-    ({ design, components, edges, flows }) =>
-      design !== undefined || [components, edges, flows].every(({ length }) => length > 0),
-    {
-      path: ["design"],
-      error: "is missing",
-    },
-  );
-export type System = z.infer<typeof System> & {
-  /** For each earlier version, the fields in which it differed from the current version. */
-  readonly earlier?: Readonly<Record<string, Partial<z.infer<typeof System>>>>;
-};
+export const System = z.strictObject({
+  slug: Slug,
+  title: Text,
+  version: z.int().positive(),
+  prompt: Text,
+  level: z.enum(["beginner", "intermediate", "advanced"]),
+  conventions: z
+    .strictObject({
+      prefix: z.enum(["decimal", "binary"]),
+      monthDays: z.literal(30),
+      yearDays: z.literal(365),
+    })
+    .default({ prefix: "decimal", monthDays: 30, yearDays: 365 }),
+  clarifications: z.array(Clarification).default([]),
+  requirements: z.array(Requirement).min(1),
+  assumptions: z.record(Id, Assumption),
+  estimates: z.record(Id, Estimate),
+  entities: z.array(Entity).min(1),
+  operations: z.array(Operation).min(1),
+  design: DesignTask,
+  decisions: z.array(Decision).min(1),
+  bottlenecks: z.array(Bottleneck).default([]),
+  twists: z.array(Twist).min(1),
+  sections: z.array(Section).min(1),
+  rubric: z.array(Rubric).min(1),
+  katas: z.array(z.strictObject({ slug: KataSlug, trains: Text })),
+  pitfalls: z.array(Text).default([]),
+  sources: z.array(Text).min(1),
+});
+export type System = z.infer<typeof System>;

@@ -1,5 +1,4 @@
 import { type ReportedFinding, findingsOf } from "../review/advice/findings.ts";
-import { FORMAT_3 } from "../review/format-3.ts";
 import { subjectFor } from "../review/verdict/subject-for.ts";
 import { modelAnswer } from "../sheet/model-answer.ts";
 import type { Overrides } from "../task/assumption-values.ts";
@@ -19,7 +18,7 @@ export interface Judged extends JudgedSheet {
   readonly findings: readonly ReportedFinding[];
 }
 
-export type RenderBlank = (variant: Variant, edition: number) => string;
+export type RenderBlank = (variant: Variant) => string;
 
 const MAX_VARIANTS = 20;
 
@@ -31,14 +30,13 @@ export function draftJudge(
   system: System,
   task: DesignTask,
   renderBlank: RenderBlank,
-  edition: number,
   sizes: "stated" | "open" = "stated",
 ): (draft: Draft, overrides: Overrides, playsIncidents?: boolean) => Judged {
   const { api } = modelAnswer(system);
   const setUp = memoized((overrides) => {
     const variant = createVariant(system, JSON.parse(overrides) as Overrides);
-    const subject = subjectFor(system, task, variant.values, FORMAT_3, edition);
-    return { subject, blank: renderBlank(variant, edition) };
+    const subject = subjectFor(system, task, variant.values);
+    return { subject, blank: renderBlank(variant) };
   }, MAX_VARIANTS);
   return (draft, overrides, playsIncidents = false) => {
     const { subject, blank } = setUp(JSON.stringify(overrides));
@@ -46,7 +44,7 @@ export function draftJudge(
     const written = sizes === "open" ? open : withSizesStated(subject, open);
     const judged = judgeSheet(subject, written, playsIncidents);
     const { verdict, calculation } = judged;
-    const findings = findingsOf(verdict, calculation, FORMAT_3);
+    const findings = findingsOf(verdict, calculation);
     return { ...judged, sheet: withSizesOf(calculation, judged.sheet), draft, blank, findings };
   };
 }

@@ -10,8 +10,6 @@ import type { Subject } from "../review/verdict/subject.ts";
 import { withStepsSettled } from "../review/verdict/with-steps-settled.ts";
 import { parseWorksheet, type Worksheet } from "../sheet/document/parse-worksheet.ts";
 import { type Board, readBoard } from "../sheet/edit/read-board.ts";
-import { CHALLENGES_DECIDE } from "../task/editions/behavior-changes.ts";
-import { isInForce } from "../task/editions/editions.ts";
 import { withBoxTable } from "./draft-sheet.ts";
 
 /** A worksheet, with all that kata computes about it. */
@@ -26,16 +24,13 @@ export interface JudgedSheet {
   readonly unsettled: DesignVerdict;
 }
 
-/** Judges a worksheet whose sizes may be blank. Older editions ask for every size, so there kata writes them first. */
+/** Judges a worksheet whose sizes may be blank. */
 export function judgeSheet(
   subject: Subject,
-  written: string,
+  sheet: string,
   playsIncidents: boolean,
   parse: (sheet: string) => Worksheet = parseWorksheet,
 ): JudgedSheet {
-  const sheet = isInForce(CHALLENGES_DECIDE, subject.edition)
-    ? written
-    : withSizesStated(subject, written, parse);
   const worksheet = parse(sheet);
   const calculation = calculateSheet(subject, worksheet);
   const unsettled = judgeDesign(subject, worksheet, { skipsIncidents: !playsIncidents });

@@ -16,8 +16,7 @@ const script = readFileSync(SCAFFOLD_WALK_THROUGH, "utf8");
 const { start, stages, ending } = presentPlay(
   playScript(script, system, system.design!, renderBlank) as Play,
 );
-const grade = (sheet: string) =>
-  gradeWorksheet(system, parseWorksheet(sheet), { hints: true, threshold: 60 });
+const grade = (sheet: string) => gradeWorksheet(system, parseWorksheet(sheet), { threshold: 60 });
 
 test("a section's figures follow its own assumptions and design", () => {
   expect(start.text).toContain("With 10,000 users");
@@ -124,11 +123,8 @@ test("a failure that rests on a ticked answer is a judgment, unless a script sho
 const stagesOf = (text: string) =>
   presentPlay(playScript(text, system, system.design!, renderBlank) as Play).stages;
 
-test("stages are levels without an edition, and keep their scene without a question", () => {
-  const plain = stagesOf(script.replaceAll(/^(?:ask|edition): .*\n/gm, ""));
-  expect(plain.map(({ level }) => parseWorksheet(level!.sheet).front?.edition)).toEqual([
-    3, 3, 3, 3,
-  ]);
+test("stages keep their scene without a question", () => {
+  const plain = stagesOf(script.replaceAll(/^ask: .*\n/gm, ""));
   const { text, explanation } = stages[1]!;
   expect(plain[1]).toMatchObject({ question: undefined, text, explanation });
 });

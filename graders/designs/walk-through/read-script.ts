@@ -21,7 +21,7 @@ export function readScript<Name extends string>(
   directives: readonly Name[],
   complain: Complain,
 ): ScriptSection<Name> {
-  const lines = text.replace(/^\uFEFF/, "").split(/\r\n|\r|\n/);
+  const lines = text.split(/\r\n|\r|\n/);
   // Without any script syntax in the file, a `script` block is plain code, as in older packs.
   const hasScripts = lines.some((it) => SCRIPT_LINE.test(it));
   let root = sectionAt<Name>("", 1);

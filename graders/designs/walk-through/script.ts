@@ -17,6 +17,7 @@ export interface StepBlock {
 
 /** Directives added in later releases. They get no typo check, since a similar line in an older pack may be prose. */
 export const NEWER_DIRECTIVES = [
+  // Only stored files have this line, which is ignored.
   "edition",
   "terms",
   "goal",
@@ -69,8 +70,6 @@ export interface ScriptProblem {
   readonly isRemark?: true;
   /** For a remark that is not about an ID: its consequence, or what to do. */
   readonly advice?: string;
-  /** Whether the stated failure may have occurred in an earlier release. If so, this does not fail verification. */
-  readonly hasLapsed?: boolean;
 }
 
 export type Complain = (line: number, message: string) => void;

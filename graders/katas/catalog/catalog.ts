@@ -1,6 +1,7 @@
 import { existsSync, readdirSync } from "node:fs";
 import { basename, relative } from "node:path";
 import { readInput } from "../../files/read-input.ts";
+import { decodeText } from "../../model/decode-text.ts";
 import { MAX_BYTES } from "../../model/input-limits.ts";
 import { KataError } from "../../model/kata-error.ts";
 import { KataManifest } from "../../model/kata-manifest.ts";
@@ -108,7 +109,7 @@ function readManifest(file: string, slug: string, pack: Pack | undefined): KataM
   if (!existsSync(file)) throw invalid("the file is missing");
   let json: unknown;
   try {
-    json = JSON.parse(readInput(file, MAX_BYTES.manifest).toString());
+    json = JSON.parse(decodeText(readInput(file, MAX_BYTES.manifest)));
   } catch (error) {
     throw invalid(
       error instanceof SyntaxError ? "it is not JSON" : (error as Error).message,

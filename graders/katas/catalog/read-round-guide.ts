@@ -2,6 +2,7 @@ import { existsSync } from "node:fs";
 import { parse } from "yaml";
 import { z } from "zod";
 import { readInput } from "../../files/read-input.ts";
+import { decodeText } from "../../model/decode-text.ts";
 import { MAX_BYTES } from "../../model/input-limits.ts";
 import { KataError } from "../../model/kata-error.ts";
 import type { Kata } from "../../model/kata.ts";
@@ -29,7 +30,7 @@ export function numberedRules({ rules = "" }: RoundGuide): Statement["rules"] {
 
 function readYaml<Content>(slug: string, file: string, schema: z.ZodType<Content>): Content {
   try {
-    const text = existsSync(file) ? readInput(file, MAX_BYTES.manifest).toString() : "";
+    const text = existsSync(file) ? decodeText(readInput(file, MAX_BYTES.manifest)) : "";
     return schema.parse(parse(text) ?? {});
   } catch (error) {
     const why = `${file}: ${error instanceof z.ZodError ? z.prettifyError(error) : (error as Error).message}`;

@@ -1,4 +1,4 @@
-import { readFileSync } from "node:fs";
+import { readTextFile } from "../../files/read-text-file.ts";
 import { replaceFile } from "../../files/replace-file.ts";
 import type { KataManifest } from "../../model/kata-manifest.ts";
 
@@ -9,7 +9,7 @@ export function writeManifest(
   file: string,
   change: (manifest: KataManifest) => Partial<KataManifest>,
 ): void {
-  const manifest = JSON.parse(readFileSync(file, "utf8")) as KataManifest;
+  const manifest = JSON.parse(readTextFile(file)) as KataManifest;
   replaceFile(file, formatManifest({ ...manifest, ...change(manifest) }));
 }
 

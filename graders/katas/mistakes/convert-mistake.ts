@@ -1,7 +1,7 @@
-import { readFileSync } from "node:fs";
 import { dirname, relative } from "node:path";
 import { suggest } from "../../model/suggest.ts";
 import { withSlashes } from "../../files/canonical-path.ts";
+import { readTextFile } from "../../files/read-text-file.ts";
 import { KataError } from "../../model/kata-error.ts";
 import type { Kata } from "../../model/kata.ts";
 import { applyHunks, linesOf, makeHunks } from "./edit.ts";
@@ -63,7 +63,7 @@ function formatTags({ bug, killedBy }: Pick<Mistake, "bug" | "killedBy">): strin
 /** A module as an edit of the closest correct answer. If there are no hunks, the two are identical. */
 export function shortestEdit(kata: Kata, source: string): Edit {
   const edits = [...basesOf(kata)].map(([base, file]) => {
-    const text = linesOf(readFileSync(file, "utf8")).join("\n");
+    const text = linesOf(readTextFile(file)).join("\n");
     const [header = ""] = TAGGED_HEADER.exec(text) ?? [];
     return { base, hunks: makeHunks(text, header + codeAt(kata, source, file)) };
   });

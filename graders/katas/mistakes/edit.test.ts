@@ -39,9 +39,7 @@ describe("the page", () => {
     const roundTrip = fc.property(text, text, (base, edited) => {
       const written = { ...entry, edit: { ...edit, hunks: makeHunks(base, edited) } };
       fc.pre(base !== edited);
-      const [read] = parsePage(
-        `\uFEFF${withEntry("# Mistakes", written).replaceAll("\n", "\r\n")}`,
-      );
+      const [read] = parsePage(withEntry("# Mistakes", written).replaceAll("\n", "\r\n"));
       expect(read).toEqual({ ...written, line: 3 });
       expect(applyHunks(base, read!.edit!.hunks)).toBe(edited);
     });

@@ -81,14 +81,9 @@ export function applyChanges(items: readonly string[], changes: readonly Change[
   return changed;
 }
 
-/**
- * Splits text into lines, dropping the BOM, CRs and trailing spaces that editors add and remove.
- */
+/** Splits text into lines, dropping the CRs and trailing spaces that editors add and remove. */
 export function linesOf(text: string): string[] {
-  const lines = text
-    .replace(/^\uFEFF/, "")
-    .trimEnd()
-    .split("\n");
+  const lines = text.trimEnd().split("\n");
   return lines.map((line) => line.trimEnd());
 }
 

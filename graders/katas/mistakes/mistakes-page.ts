@@ -1,4 +1,5 @@
-import { existsSync, readFileSync } from "node:fs";
+import { existsSync } from "node:fs";
+import { readTextFile } from "../../files/read-text-file.ts";
 import { replaceFile } from "../../files/replace-file.ts";
 import { KataError } from "../../model/kata-error.ts";
 import { linesOf, type Hunk } from "./edit.ts";
@@ -51,7 +52,7 @@ export function parsePage(page: string): (Entry & { readonly line: number })[] {
  * @throws KataError `cannot-write`.
  */
 export function saveEntries(file: string, entries: readonly Entry[]): void {
-  const page = existsSync(file) ? readFileSync(file, "utf8") : EMPTY_PAGE;
+  const page = existsSync(file) ? readTextFile(file) : EMPTY_PAGE;
   try {
     replaceFile(file, entries.reduce(withEntry, page));
   } catch (error) {

@@ -1,5 +1,6 @@
-import { existsSync, readFileSync } from "node:fs";
+import { existsSync } from "node:fs";
 import { basename } from "node:path";
+import { readTextFile } from "../../files/read-text-file.ts";
 import { modulesIn } from "../catalog/paths.ts";
 import { pythonPaths } from "../catalog/python-paths.ts";
 import type { Kata } from "../../model/kata.ts";
@@ -40,7 +41,7 @@ function readPage(
   modules: readonly Mistake[] = [],
 ): Mistake[] {
   const mistakes = [...modules];
-  for (const entry of existsSync(page) ? parsePage(readFileSync(page, "utf8")) : []) {
+  for (const entry of existsSync(page) ? parsePage(readTextFile(page)) : []) {
     const mistake = mistakeOf(kata, entry, { file: page, line: entry.line }, bases);
     const isTaken = mistakes.some(({ id }) => id === entry.id);
     mistakes.push(isTaken ? { ...mistake, source: { why: "its id is used twice" } } : mistake);
@@ -98,12 +99,12 @@ function sourceOf(bases: ReadonlyMap<string, string>, { id, edit }: Entry): stri
   if (file === undefined || !existsSync(file)) {
     return { why: `its base "${edit.base}" is not one of ${[...bases.keys()].join(", ")}` };
   }
-  const source = applyHunks(readFileSync(file, "utf8"), edit.hunks);
+  const source = applyHunks(readTextFile(file), edit.hunks);
   return typeof source === "string" ? source : { why: `in ${edit.base}, ${source.why}` };
 }
 
 function readModule(file: string): Mistake {
-  const source = readFileSync(file, "utf8");
+  const source = readTextFile(file);
   const { bug = "", killedBy } = readTags(source);
   const id = basename(file, ".ts");
   const line = Math.max(1, source.split("\n").findIndex((text) => text.includes("@killedBy")) + 1);

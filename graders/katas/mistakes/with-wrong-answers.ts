@@ -1,6 +1,7 @@
-import { mkdirSync, readFileSync, writeFileSync } from "node:fs";
+import { mkdirSync, writeFileSync } from "node:fs";
 import { dirname, extname, join, relative } from "node:path";
 import { filesUnder } from "../../files/files-under.ts";
+import { readTextFile } from "../../files/read-text-file.ts";
 import { makeScratchFolder, removeScratchFolder } from "../../files/scratch-folder.ts";
 import type { Kata } from "../../model/kata.ts";
 import type { Subject } from "../../model/subject.ts";
@@ -27,7 +28,7 @@ export async function withWrongAnswers<T>(
   };
   try {
     for (const file of [paths.kataDir, paths.solutionDir].flatMap(filesUnder)) {
-      write(file, readFileSync(file, "utf8"));
+      write(file, readTextFile(file));
     }
     const wrongs = mistakes.flatMap((mistake): Wrong[] => {
       const { id, edit, source, place } = mistake;

@@ -1,6 +1,7 @@
 import { existsSync } from "node:fs";
 import { withLf } from "../../files/line-endings.ts";
 import { readInput } from "../../files/read-input.ts";
+import { decodeText } from "../../model/decode-text.ts";
 import { MAX_BYTES } from "../../model/input-limits.ts";
 import { KataError } from "../../model/kata-error.ts";
 import type { Kata } from "../../model/kata.ts";
@@ -19,7 +20,7 @@ import { writeStub } from "./write-stub.ts";
 export function generatedPythonFiles({ slug, paths }: Kata): Map<string, string> {
   const python = pythonPaths(paths);
   if (!existsSync(python.settings)) return new Map();
-  const read = (file: string): string => withLf(readInput(file, MAX_BYTES.manifest).toString());
+  const read = (file: string): string => withLf(decodeText(readInput(file, MAX_BYTES.manifest)));
   try {
     const sources = [read(paths.stub), read(paths.statement), read(python.settings)] as const;
     // Keep a port at version 1, so that it is judged as before, until its author changes the interface.

@@ -1,15 +1,16 @@
 import { createHash } from "node:crypto";
 import { existsSync, readFileSync } from "node:fs";
 import { relative, sep } from "node:path";
-import { releasedCheckId } from "./check-ids.ts";
 import { familyFiles } from "../catalog/families.ts";
 import { kataFolders } from "../catalog/paths.ts";
 import { isPythonFile } from "../catalog/python-paths.ts";
 import { filesUnder } from "../../files/files-under.ts";
+import { decodeLossy } from "../../model/decode-text.ts";
 import { parseStatement } from "../catalog/statement.ts";
 import { writeManifest } from "../catalog/write-manifest.ts";
 import { linesOf } from "../mistakes/edit.ts";
 import { readMistakes } from "../mistakes/read-mistakes.ts";
+import { formerCheckId } from "../../model/check-ids.ts";
 import type { Kata } from "../../model/kata.ts";
 import { isLegacy } from "./remarks.ts";
 
@@ -34,7 +35,7 @@ export function contentHash(kata: Kata): string {
     code: files
       .filter((file) => !prose.includes(file) && file !== paths.verdicts)
       .filter((file) => !isPythonFile(paths, file))
-      .map((file) => [relative(root, file).split(sep), linesOf(readFileSync(file, "utf8"))]),
+      .map((file) => [relative(root, file).split(sep), linesOf(decodeLossy(readFileSync(file)))]),
     mistakes: readMistakes(kata).map(({ id, killedBy, edit }) => [id, killedBy, edit]),
     rules: [...parseStatement(statement).rules.keys()],
     kind: manifest.kind,
@@ -47,7 +48,7 @@ export function contentHash(kata: Kata): string {
     round: manifest.round && [manifest.round.acts, manifest.round.keeps],
     ...(!isLegacy(kata) && { isStrict: true }),
     judgeVersion: manifest.judgeVersion,
-    waivers: manifest.waivers.map(({ check, about }) => [releasedCheckId(check), about]),
+    waivers: manifest.waivers.map(({ check, about }) => [formerCheckId(check), about]),
   };
   return createHash("sha256").update(JSON.stringify(content)).digest("hex").slice(0, 16);
 }

@@ -1,5 +1,4 @@
 import { readFileSync } from "node:fs";
-import { currentCheckId } from "./check-ids.ts";
 import { lineOf, type Finding } from "../../model/finding.ts";
 import type { Kata } from "../../model/kata.ts";
 
@@ -24,7 +23,7 @@ export function applyWaivers(
   for (const { isExempt, ...finding } of found) {
     const index = manifest.waivers.findIndex(
       ({ check, about }) =>
-        currentCheckId(check) === finding.check && (about === undefined || about === finding.about),
+        check === finding.check && (about === undefined || about === finding.about),
     );
     const waiver = manifest.waivers[index];
     if (waiver !== undefined) {

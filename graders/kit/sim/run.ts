@@ -64,7 +64,7 @@ export interface Run {
   readonly trace: readonly TraceEvent[];
   /** The random faults that occurred, as explicit faults that would reproduce them. */
   readonly injected: readonly Fault[];
-  /** An alias of `injected`, kept because it was released under this name. */
+  /** @internal An alias of `injected`, which specs in stored packs may use. */
   readonly struck: readonly Fault[];
   isUp(node: NodeId): boolean;
   storage(node: NodeId): Readonly<Record<string, Json>>;

@@ -8,6 +8,7 @@ import { kataPaths } from "../../katas/catalog/paths.ts";
 import { findKata, readIndex } from "../../katas/catalog/read-index.ts";
 import { valueExports } from "../../katas/catalog/stub-exports.ts";
 import { attemptName } from "../../model/attempt-names.ts";
+import { decodeLossy } from "../../model/decode-text.ts";
 import type { LibraryEntry } from "../../model/kata.ts";
 import { languageOf } from "../../model/language.ts";
 import type { Library } from "../../model/pack.ts";
@@ -101,7 +102,7 @@ function hasExportsOf(stub: string, file: string, source: string): boolean {
 
 function readCode(file: string): string {
   try {
-    return isOversized(file) ? "" : readFileSync(file, "utf8");
+    return isOversized(file) ? "" : decodeLossy(readFileSync(file));
   } catch {
     return ""; // The code that needs the file reports why it cannot be read.
   }

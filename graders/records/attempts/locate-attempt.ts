@@ -15,6 +15,7 @@ import { ATTEMPTS, findWorkspace, TEST_FILE } from "../workspace.ts";
 import { attemptDirs, findAttemptIn, namedFile } from "./attempt-places.ts";
 import { currentLanguage } from "./current-language.ts";
 import { isFile, namesIn, statsOf } from "../../files/look-up.ts";
+import { decodeLossy } from "../../model/decode-text.ts";
 
 /** The attempt that a command operates on. */
 export interface Attempt {
@@ -117,7 +118,7 @@ function renamedFile(
   const names = stubExports(readFileSync(paths.stub, "utf8"));
   const found = [...new Set(dirs)].flatMap(sourcesIn).filter((file) => {
     if (TEST_FILE.test(file) || isSamePath(file, paths.stub) || isOversized(file)) return false;
-    return exportsAll(readFileSync(file, "utf8"), names);
+    return exportsAll(decodeLossy(readFileSync(file)), names);
   });
   const shown = found.map((file) => pathFrom(ctx.cwd, file));
   if (found.length > 1) {

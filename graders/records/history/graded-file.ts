@@ -3,6 +3,7 @@ import { join, resolve } from "node:path";
 import { HASHED_LINE_ENDINGS } from "../../files/line-endings.ts";
 import { readInput } from "../../files/read-input.ts";
 import { attemptName } from "../../model/attempt-names.ts";
+import { decodeLossy } from "../../model/decode-text.ts";
 import { MAX_BYTES } from "../../model/input-limits.ts";
 import { languageOf } from "../../model/language.ts";
 import { ATTEMPTS } from "../workspace.ts";
@@ -43,7 +44,7 @@ export function findGradedFile(
   for (const path of new Set([...paths, ...paths.flatMap(backupsOf)])) {
     try {
       const content = asGraded(readInput(path, MAX_BYTES.attempt), attemptHash);
-      if (content !== undefined) return { file: path, source: content.toString() };
+      if (content !== undefined) return { file: path, source: decodeLossy(content) };
     } catch {
       // It was moved, removed or replaced since.
     }

@@ -9,10 +9,12 @@ import { STATE } from "../workspace.ts";
 import { warnUnsaved } from "../../files/warn-unsaved.ts";
 
 /**
- * Something that was done and has no score: a lesson or one of its sections was opened, a service kata served, or an
- * item of the plan skipped.
+ * Something that was done and has no score: a lesson or one of its sections was opened, a service kata served, an item
+ * of the plan skipped, or a design completed (see `design-milestones.ts`).
  */
-export type Milestone = `${"read" | "served" | "skipped"} ${string}`;
+export type Milestone =
+  | `${"read" | "served" | "skipped" | "passed" | "scored" | "designed"} ${string}`
+  | "older designs counted";
 
 /** Reads the milestones. An unreadable file counts as empty, since losing them costs only a tick in the plan. */
 export function readMilestones(workspace: string): ReadonlySet<string> {

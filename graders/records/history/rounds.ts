@@ -37,7 +37,9 @@ export interface MockEnd {
   readonly level?: string;
   /** Design only: the points of the worksheet before any criticism. */
   readonly firstPoints?: number;
-  /** The edition of the rules that graded a design interview. Absent means the first. */
+  /** Design only: the version of kata that graded it. */
+  readonly kataVersion?: string;
+  /** In place of `kataVersion` up to kata 0.8.0: the edition of the rules. Absent means the first. */
   readonly edition?: number;
   /** Design only: whether any request was traced. Older lines do not say. */
   readonly isDrawn?: boolean;

@@ -7,7 +7,6 @@ import type { Calculation } from "../../designs/calculate/calculation.ts";
 import type { Scenario } from "../../designs/calculate/scenario.ts";
 import type { Size } from "../../designs/calculate/use.ts";
 import type { Box } from "../../designs/design/design.ts";
-import { percent } from "../../designs/quantity/figures.ts";
 import { boxTable } from "../../designs/render/box-table.ts";
 import { measure } from "../../designs/render/figures/measure.ts";
 import { type ReportedFinding, findingsOf } from "../../designs/review/advice/findings.ts";
@@ -20,8 +19,6 @@ import { createVariant } from "../../designs/task/variant.ts";
 import { PACKAGE_ROOT } from "../../files/package-root.ts";
 import { defaultSubject } from "../../fixtures/default-subject.ts";
 import { SAMPLED_SYSTEMS } from "../../fixtures/sampled-systems.ts";
-import { weakPoints } from "./probes/weak-points.ts";
-import { faultText } from "./probes/write-probe.ts";
 
 const shrunk =
   (times: number) =>
@@ -49,10 +46,10 @@ function variantsOf(slug: string) {
   return Object.entries(VARIANTS).map(([name, resize]) => {
     const sizes = new Map([...ours.sizes].map(([box, size]) => [box, resize(box, size)]));
     const rows = boxTable({ ...ours, sizes }, false).slice(2);
-    const sheet = withChanges(answer, ["## Boxes", ...rows].join("\n"), subject.format);
-    const report = gradeWorksheet(system, sheet, { hints: false, threshold: 60 });
+    const sheet = withChanges(answer, ["## Boxes", ...rows].join("\n"));
+    const report = gradeWorksheet(system, sheet, { threshold: 60 });
     const calculation = calculateSheet(subject, sheet);
-    const findings = findingsOf(report.design!, calculation, subject.format);
+    const findings = findingsOf(report.design!, calculation);
     return { name: `${slug}, ${name}`, subject, sheet, report, calculation, findings };
   });
 }
@@ -122,7 +119,7 @@ test("the board shows a key that is too hot for its row", () => {
     Load balancer->>Web servers: redirect
     Web servers->>URL store: read links`;
   const changes = ["## Requests", "### redirect", "```", redirect, "```"].join("\n");
-  const calculation = calculateSheet(subject, withChanges(sheet, changes, subject.format));
+  const calculation = calculateSheet(subject, withChanges(sheet, changes));
   const storeIn = (scenario: Scenario) =>
     whatIf(calculation, scenario).boxes.find(({ name }) => name === "URL store")!;
   expect(storeIn({}).keyOverload).toBeUndefined();
@@ -132,21 +129,18 @@ test("the board shows a key that is too hot for its row", () => {
   });
 });
 
-test("board, walk-through and interviewer show every overload that the grade finds, with its figure", () => {
-  for (const { name, subject, report, calculation, findings } of designs) {
-    const spoken = weakPoints(report).map(faultText);
+test("board and walk-through show every overload that the grade finds, with its figure", () => {
+  for (const { name, subject, calculation, findings } of designs) {
     for (const { finding, box, share } of overloadsIn(findings)) {
       const scenario = { ...scenarioBehind(finding, calculation) };
       const onBoard = whatIf(calculation, scenario).boxes.find((it) => it.name === box)!;
       const inText = measure(`use ${box}`, { subject, calculate: () => calculation, scenario });
-      const words = new RegExp(`${box}(?: box)? is at ${percent(share)}`);
       expect({
         name,
         rule: finding.rule,
         onBoard: onBoard.overload?.params.share,
         inText: inText?.value,
-        isSpoken: spoken.some((it) => it.startsWith(finding.label) && words.test(it)),
-      }).toEqual({ name, rule: finding.rule, onBoard: share, inText: share, isSpoken: true });
+      }).toEqual({ name, rule: finding.rule, onBoard: share, inText: share });
     }
   }
 });

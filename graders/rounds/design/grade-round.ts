@@ -33,7 +33,6 @@ export function gradeSheet(
   set: Overrides = {},
 ): WorksheetReport {
   return gradeWorksheet(system, parseWorksheet(text), {
-    hints: true,
     reveal: true,
     threshold: PASS_MARK_PERCENT,
     set,

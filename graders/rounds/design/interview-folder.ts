@@ -1,12 +1,9 @@
-import { existsSync, readFileSync, statSync } from "node:fs";
+import { existsSync, statSync } from "node:fs";
 import { basename, dirname, join } from "node:path";
 import { cannotWrite } from "../../files/describe-file-error.ts";
 import { createFile, isMissingOrEmpty } from "../../files/replace-file.ts";
 import { shellWord } from "../../files/shell-word.ts";
 import { KataError } from "../../model/kata-error.ts";
-import { decodeWorksheet } from "../../designs/sheet/document/decode-worksheet.ts";
-import { MAX_WORKSHEET_BYTES } from "../../designs/sheet/document/slots.ts";
-import { requireFile } from "../../files/require-file.ts";
 
 /** The files of one session. */
 export interface InterviewFolder {
@@ -17,6 +14,8 @@ export interface InterviewFolder {
   readonly worksheet: string;
   /** A copy of the worksheet at the time of the twist. */
   readonly beforeTwist: string;
+  /** The design's grade, from the end of the session. */
+  readonly grade: string;
   readonly report: string;
   /** The interviewer's script, for a pair session. */
   readonly script: string;
@@ -30,6 +29,7 @@ export function interviewFolder(dir: string): InterviewFolder {
     log: join(dir, "session.jsonl"),
     worksheet: join(dir, "worksheet.md"),
     beforeTwist: join(dir, "worksheet-at-twist.md"),
+    grade: join(dir, "grade.json"),
     report: join(dir, "report.md"),
     script: join(dir, "interviewer.txt"),
     friendResult: join(dir, "friend.json"),
@@ -55,17 +55,5 @@ export function createFolder(folder: InterviewFolder, worksheet: string, shown: 
     createFile(folder.worksheet, worksheet);
   } catch (error) {
     throw cannotWrite(shown, error);
-  }
-}
-
-/** Undefined if the file is missing or unreadable. */
-export function readSheetFile(file: string): string | undefined {
-  try {
-    requireFile(file);
-    return statSync(file).size > MAX_WORKSHEET_BYTES
-      ? undefined
-      : decodeWorksheet(readFileSync(file));
-  } catch {
-    return undefined;
   }
 }

@@ -10,7 +10,6 @@ import { subjectFor } from "../../designs/review/verdict/subject-for.ts";
 import type { Subject } from "../../designs/review/verdict/subject.ts";
 import { parseWorksheet } from "../../designs/sheet/document/parse-worksheet.ts";
 import type { System } from "../../designs/task/system.ts";
-import { formatOf } from "../../worksheets/format-of.ts";
 import { completeSheet, gradeNow } from "./grade-round.ts";
 import type { Session } from "./session.ts";
 import type { SheetView } from "./sheet-view.ts";
@@ -39,13 +38,11 @@ export function ownDesign(session: Session, sheet: Pick<SheetView, "text">): Own
   if (!known.has(report)) {
     const text = completeSheet(session, sheet.text);
     const worksheet = parseWorksheet(text);
-    const { edition = 1 } = worksheet.front ?? {};
     const { values } = readAssumptions(system, worksheet, change?.set);
-    const subject = subjectFor(system, task, values, formatOf(task), edition);
+    const subject = subjectFor(system, task, values);
     const ours = calculateOurs(subject).blueprint;
     const calculation = calculateSheet(subject, worksheet);
-    const findings =
-      report.design === null ? [] : findingsOf(report.design, calculation, subject.format);
+    const findings = findingsOf(report.design, calculation);
     const agenda = agendaOf(subject, report, calculation, findings).filter((it) => !it.isOptional);
     known.set(report, { ...calculation, system, report, ours, subject, text, agenda });
   }

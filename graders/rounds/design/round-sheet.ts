@@ -1,6 +1,5 @@
 import { coreOperations, operationList } from "../../designs/sheet/api/asked-operations.ts";
 import { parseWorksheet } from "../../designs/sheet/document/parse-worksheet.ts";
-import { editionNumbered } from "../../designs/task/editions/editions.ts";
 import { keyEstimates } from "../../designs/task/key-estimates.ts";
 import type { System } from "../../designs/task/system.ts";
 import { scopeRequests } from "./scope-requests.ts";
@@ -14,7 +13,6 @@ const CHALLENGES_SECTION = /^## Challenges\n[^]*?(?=^## )/m;
 export function roundSheet(system: System, blank: string): string {
   const asked = keyEstimates(system);
   const sheet = parseWorksheet(blank);
-  const edition = editionNumbered(sheet.front?.edition);
   const rows = [...sheet.rows.values()].filter(({ id }) => Object.hasOwn(system.estimates, id));
   const dropped = rows.filter(({ id }) => !asked.includes(id));
   const lines = blank.split("\n");
@@ -26,7 +24,7 @@ export function roundSheet(system: System, blank: string): string {
   const named = dropped
     .filter(({ id }) => task.includes(`\`${id}\``))
     .map(({ id }) => `- \`${id}\`: ${system.estimates[id]?.label}`);
-  const core = scopeRequests(system, blank);
+  const core = scopeRequests(system);
   const isOptional = (id: string): boolean =>
     id in (system.design?.requests ?? {}) && !core.includes(id);
   const legend =
@@ -45,9 +43,9 @@ export function roundSheet(system: System, blank: string): string {
   ]
     .join("\n")
     .replace(CHALLENGES_SECTION, "")
-    .replace(operationList(system.operations), () => operationList(coreOperations(system, edition)))
+    .replace(operationList(system.operations), () => operationList(coreOperations(system)))
     .replace(/^### `(\w+)`.*\n\n(?!- \[)/gm, (heading, id: string) =>
       isOptional(id) ? heading + OPTIONAL : heading,
     )
-    .replace(/^version: .*$/m, `$&\nestimates: ${asked.length}`);
+    .replace(/^system: .*$/m, `$&\nestimates: ${asked.length}`);
 }

@@ -75,8 +75,6 @@ export interface Drawing {
   readonly figures?: Readonly<Record<string, string>>;
   /** Whether it corrects the assistant's own mistake, and so counts for the first design too. */
   readonly isCorrection?: boolean;
-  /** Whether the call had no `revision`, which clients up to 0.7.0 had to send. */
-  readonly isFromNewClient?: boolean;
 }
 
 /** The options that a session was started with. */

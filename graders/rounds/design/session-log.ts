@@ -185,7 +185,6 @@ const FIELDS: Readonly<Record<SessionEvent["kind"], z.ZodRawShape>> = {
     ticks: z.record(text, text),
     figures: z.record(text, text).optional(),
     isCorrection: z.boolean().optional(),
-    isFromNewClient: z.boolean().optional(),
   },
   undone: { revision: text.optional() },
   rewound: {},

@@ -27,7 +27,7 @@ export interface OpenProbe {
   readonly isAnswered: boolean;
 }
 
-/** The state of a session, derived only from its events, except for `mayBeScript`. */
+/** The state of a session, derived only from its events. */
 export class Session {
   readonly system: System;
   readonly setup: SessionSetup;
@@ -63,8 +63,6 @@ export class Session {
   isAssisted = false;
   /** Whether that assistant is the user's model in the app, where kata records both sides. */
   isInApp = false;
-  /** Set by the terminal until a key is pressed. Not logged, since somebody else may resume the session. */
-  mayBeScript = false;
   isPaused = false;
   isTimeUp = false;
   isDone = false;
@@ -84,9 +82,9 @@ export class Session {
     return section;
   }
 
-  /** Whether kata is the interviewer, and can compute what the design does. Otherwise it follows a script. */
+  /** Whether kata is the interviewer, who reacts to the design. Otherwise it follows a script. */
   get isReactive(): boolean {
-    return this.setup.role === "solo" && this.system.design !== undefined;
+    return this.setup.role === "solo";
   }
 
   /** Whether it is the time to pose the challenges. */

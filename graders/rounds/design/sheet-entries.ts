@@ -35,7 +35,7 @@ export function partText(sheet: string, part: TextPart): string | undefined {
 }
 
 /** What the table of boxes says in one cell. */
-export function cellText(sheet: string, box: string, column: BoxColumn): string {
+function cellText(sheet: string, box: string, column: BoxColumn): string {
   const board = readBoard(sheet);
   const line = findBox(board, box)?.line;
   return board.table.find((row) => row.line === line)?.row?.[column] ?? "";

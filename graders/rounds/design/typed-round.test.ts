@@ -88,7 +88,7 @@ test("passing leads to the end of a round, with no discussion question answered"
 
 test("the planned times add up to the round, even if saved time was passed on", async () => {
   const { session } = await begin(SOUND);
-  const [table] = roundReport(session, undefined).find(({ title }) => title === "Time")!.blocks;
+  const [table] = roundReport(session, []).find(({ title }) => title === "Time")!.blocks;
   const rows = typeof table === "object" && "rows" in table ? table.rows.slice(0, -1) : [];
   expect(rows.reduce((sum, row) => sum + Number.parseInt(row[1]!), 0)).toBe(45);
 });

@@ -13,7 +13,7 @@ export interface RoundResult extends Pick<
   | "seed"
   | "level"
   | "firstPoints"
-  | "edition"
+  | "kataVersion"
   | "isDrawn"
   | "isAbandoned"
   | "isScaling"

@@ -2,6 +2,7 @@ import { existsSync } from "node:fs";
 import { readInput } from "../../files/read-input.ts";
 import { cardsFile, kataPaths } from "../../katas/catalog/paths.ts";
 import { readIndex } from "../../katas/catalog/read-index.ts";
+import { decodeText } from "../../model/decode-text.ts";
 import { MAX_BYTES } from "../../model/input-limits.ts";
 import type { LibraryEntry } from "../../model/kata.ts";
 import type { Library, Pack } from "../../model/pack.ts";
@@ -87,7 +88,7 @@ export function cardFiles(root: string, katas: readonly KataPlace[], pack?: Pack
 export function readCardFile(file: string): ParsedCards {
   let text: string;
   try {
-    text = readInput(file, MAX_BYTES.cards).toString();
+    text = decodeText(readInput(file, MAX_BYTES.cards));
   } catch (error) {
     const why = `The file cannot be read: ${(error as Error).message}.`;
     return { entries: [], problems: [{ line: 1, text: why }] };

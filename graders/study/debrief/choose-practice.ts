@@ -1,23 +1,21 @@
 import { familyOf } from "../../designs/rules/look-up.ts";
 import type { Challenge } from "../../designs/task/challenge.ts";
-import { SKILLS } from "../../designs/task/skills.ts";
+import { isSkill, SKILLS } from "../../designs/task/skills.ts";
 import { LESSONS } from "../../designs/text/lessons.ts";
-import { skillOfCheck } from "../skills/first-designs/request-trials.ts";
+import { type DiscussionQuestion, selfRatedScore } from "../../rounds/design/report/discussion.ts";
+import { isMissed } from "../past-rounds/round-answers.ts";
 import type { ChallengeResult } from "./challenge-results.ts";
-import type { Gap } from "./find-gaps.ts";
 import type { Resources } from "./read-resources.ts";
-import { shorten } from "./shorten.ts";
+import { countWords, shorten } from "./shorten.ts";
 
-const COUNT = 3;
+const QUOTED_WORDS = 14;
 const STAGE_TITLE_WORDS = 7;
 
 /** Where something is practiced. Each front end knows how to open it. */
 export type Place =
   | { readonly kind: "stage"; readonly system: string; readonly number: number }
-  | { readonly kind: "walk-through" | "aloud"; readonly system: string }
-  | { readonly kind: "drills"; readonly skill: string }
-  | { readonly kind: "lesson"; readonly chapter: string; readonly heading?: string }
-  | { readonly kind: "kata"; readonly slug: string };
+  | { readonly kind: "aloud"; readonly system: string }
+  | { readonly kind: "lesson"; readonly chapter: string; readonly heading?: string };
 
 export interface Practice {
   readonly title: string;
@@ -31,22 +29,24 @@ export interface Practice {
 
 export type Way = Pick<Practice, "action" | "place" | "command">;
 
-/** Practice for the three worst gaps, using a different kind of practice for each if possible. */
-export function choosePractice(
-  gaps: readonly Gap[],
+/** Recommends practice for the answer that the candidate has rated lowest, if that rating is weak. */
+export function practiceForAnswers(
+  discussion: readonly DiscussionQuestion[],
   system: string,
-  resources: Resources,
 ): Practice[] {
-  const chosen: Practice[] = [];
-  for (const gap of gaps) {
-    const { title, why } = gap;
-    const ways = waysFor(gap, system, resources);
-    const unused = ways.filter(({ command }) => chosen.every((it) => it.command !== command));
-    const way =
-      unused.find(({ place }) => chosen.every((it) => it.place.kind !== place.kind)) ?? unused[0];
-    if (way !== undefined && chosen.length < COUNT) chosen.push({ title, why, ...way });
-  }
-  return chosen;
+  const scoreOf = (question: DiscussionQuestion): number => selfRatedScore(question) ?? 0;
+  const isCut = ({ ask }: DiscussionQuestion): number => Number(countWords(ask) > QUOTED_WORDS);
+  // Break ties in favor of a question short enough to quote in full.
+  const [weakest] = discussion
+    .filter((it) => it.isAnswered && isMissed(it))
+    .toSorted((a, b) => scoreOf(a) - scoreOf(b) || isCut(a) - isCut(b));
+  if (weakest === undefined) return [];
+  const { ask, skill, made, points } = weakest;
+  const quote = shorten(ask, QUOTED_WORDS).replaceAll("“", "‘").replaceAll("”", "’");
+  const title = isSkill(skill) ? SKILLS[skill].name : "Follow-up questions";
+  return [
+    { title, why: `Self-rated ${made?.length} of ${points.length}: “${quote}”`, ...aloud(system) },
+  ];
 }
 
 /**
@@ -62,7 +62,7 @@ export function practiceFor(
   const stage = stages.find((it) => it.id !== undefined && it.id === challenge?.stage);
   if (cause?.remedy !== undefined) return { title, why: cause.remedy, ...reading(LESSONS.sizing) };
   // Prefer the lesson for a `peak` failure too, since a stage with that check may be about a different box.
-  if (cause?.lesson && (cause.check === "peak" || !stage || stageFor(cause, [stage]) === -1))
+  if (cause?.lesson && (cause.check === "peak" || !stage || !showsFailure(stage, cause)))
     return {
       title,
       why: "Read the lesson on this kind of failure.",
@@ -84,40 +84,13 @@ export function practiceFor(
   return { title, why, ...way };
 }
 
-/** The ways to practice a gap, best first. */
-function waysFor(gap: Gap, system: string, { stages, hasCodingRound, katas }: Resources): Way[] {
-  const { kind, skill, lesson } = gap;
-  const at = stageFor(gap, stages);
-  const stage = stages[at];
-  const kata = hasCodingRound
-    ? [stage?.kata, gap.kata].find((it) => it !== undefined && (katas?.includes(it) ?? true))
-    : undefined;
-  const ways = [
-    (kind === "answer" || kind === "mostAnswers") && aloud(system),
-    stage !== undefined && stageWay(system, at + 1, stage.title),
-    skill !== undefined && drills(skill),
-    kata !== undefined && solving(kata),
-    lesson !== undefined && reading(lesson),
-    gap.check !== undefined && stages.length > 0 && walkThrough(system),
-  ];
-  return ways.filter((it) => it !== false);
-}
-
-/** The index of the stage that comes closest to a fault, or -1. */
-function stageFor(gap: Pick<Gap, "check" | "rule" | "skill">, stages: Resources["stages"]): number {
-  const { check = "", rule = "", skill } = gap;
-  const family = familyOf(check);
-  const matches: ((stage: Resources["stages"][number]) => boolean)[] = [
-    ({ checks, rules }) => checks.includes(check) && rules.includes(rule),
-    // For a request check, match by rule, since a request can fail for many unrelated reasons.
-    ({ checks, rules }) => (family === "request" ? rules.includes(rule) : checks.includes(check)),
-    // A question has no check in any stage, so take a stage whose check trains the same skill.
-    ({ checks }) =>
-      family === "question" &&
-      skill !== undefined &&
-      checks.some((it) => skillOfCheck(it) === skill),
-  ];
-  return matches.map((isMatch) => stages.findIndex(isMatch)).find((at) => at !== -1) ?? -1;
+/** Whether a stage's design fails in the same way. */
+function showsFailure(
+  { checks, rules }: Resources["stages"][number],
+  { check, rule }: NonNullable<ChallengeResult["cause"]>,
+): boolean {
+  // For a request check, match by rule, since a request can fail for many unrelated reasons.
+  return familyOf(check) === "request" ? rules.includes(rule) : checks.includes(check);
 }
 
 function stageWay(system: string, number: number, title: string): Way {
@@ -125,14 +98,6 @@ function stageWay(system: string, number: number, title: string): Way {
     action: `Walk through “${shorten(title, STAGE_TITLE_WORDS)}”`,
     place: { kind: "stage", system, number },
     command: `kata worksheet walk-through ${system} --stage ${number}`,
-  };
-}
-
-function walkThrough(system: string): Way {
-  return {
-    action: "Walk through our design",
-    place: { kind: "walk-through", system },
-    command: `kata worksheet walk-through ${system}`,
   };
 }
 
@@ -144,26 +109,10 @@ export function aloud(system: string): Way {
   };
 }
 
-function drills(skill: string): Way {
-  return {
-    action: "Drill this skill",
-    place: { kind: "drills", skill },
-    command: `kata practice today --skill ${skill}`,
-  };
-}
-
-export function reading(lesson: NonNullable<Gap["lesson"]>): Way {
+export function reading(lesson: { readonly chapter: string; readonly heading?: string }): Way {
   return {
     action: lesson.heading === undefined ? "Read the lesson" : `Read “${lesson.heading}”`,
     place: { kind: "lesson", ...lesson },
     command: `kata show ${lesson.chapter}`,
-  };
-}
-
-function solving(slug: string): Way {
-  return {
-    action: "Build it in a kata",
-    place: { kind: "kata", slug },
-    command: `kata start ${slug}`,
   };
 }

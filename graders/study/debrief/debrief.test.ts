@@ -3,37 +3,24 @@ import { renderMarkdown } from "../../worksheets/index.ts";
 import { createVariant } from "../../designs/task/variant.ts";
 import { loadSystem } from "../../designs/authoring/open/load-system.ts";
 import { PACKAGE_ROOT } from "../../files/package-root.ts";
-import { asked, itemsOf, withEvents } from "../../fixtures/logged-round.ts";
+import { debriefFor, asked, itemsOf, withEvents } from "../../fixtures/logged-round.ts";
 import { BLANK_ROUND, SHORTENER, shortenerSheet } from "../../fixtures/round-sheets.ts";
 import { newSession } from "../../fixtures/typed-session.ts";
 import { selfRating } from "../../rounds/design/report/discussion.ts";
-import { debriefOf } from "./debrief.ts";
 import { readResources } from "./read-resources.ts";
 
 const SOUND = shortenerSheet();
 const ONE_COPY = shortenerSheet({ copies: "1" });
-/** Mock interviews of edition 3 keep their report, which lists checks and not challenges. */
-const SOUND_3 = shortenerSheet({ edition: 3 });
-const ONE_COPY_3 = shortenerSheet({ copies: "1", edition: 3 });
 const RESOURCES = readResources(PACKAGE_ROOT, SHORTENER.slug);
 
 describe("the conversation", () => {
   test("seven times Not sure are seven unanswered questions, whatever the points", () => {
     const events = [1, 2, 3, 4, 5, 6, 7].flatMap((n) => asked(`Question ${n}?`, "Not sure."));
-    const { design, conversation, practice, unanswered } = debriefOf(withEvents(events), SOUND);
+    const { design, conversation, practice, unanswered } = debriefFor(withEvents(events), SOUND);
     expect(unanswered).toHaveLength(7);
     expect(design.title).toBe("The drawn design");
     expect(conversation.figure).toMatchObject({ count: 0, of: 7 });
     expect(practice).toEqual([]);
-  });
-
-  test("in edition 3, the headline counts the unanswered questions and the self-rated points", () => {
-    const session = withEvents(asked("Why a cache?", "Not sure."));
-    expect(debriefOf(session, SOUND_3).headline).toBe(
-      "Your first design passed. You left 1 question unanswered. Nobody has judged what you said.",
-    );
-    session.apply(selfRating(session, "Why a cache?", [0, 1, 2]));
-    expect(debriefOf(session, SOUND_3).headline).toContain("your answers made 3 of 3 key points.");
   });
 
   test("a line that kata has not read counts as a reply, and is not called an answer", () => {
@@ -45,21 +32,21 @@ describe("the conversation", () => {
       listenFor: ["bursts"],
     });
     session.apply({ kind: "note", at: session.at, text: "no idea", isUnread: true });
-    const { figure, text } = debriefOf(session, SOUND).conversation;
+    const { figure, text } = debriefFor(session, SOUND).conversation;
     expect(figure).toEqual({ count: 1, of: 2, unit: "discussion questions got a reply" });
     expect(text).toContain("kata does not judge what you said.");
   });
 
   test("a rating counts for an answer that was given aloud, and the last rating stands", () => {
     const session = withEvents(asked("Why a cache?"));
-    expect(debriefOf(session, SOUND).unanswered).toEqual(["Why a cache?"]);
+    expect(debriefFor(session, SOUND).unanswered).toEqual(["Why a cache?"]);
     session.apply(selfRating(session, "Why a cache?", [1]));
-    const low = debriefOf(session, SOUND);
+    const low = debriefFor(session, SOUND);
     expect(low.unanswered).toEqual([]);
     expect(low.conversation.text).toContain("Self-rated: 1 of 3 key points");
     expect(low.practice[0]?.why).toBe("Self-rated 1 of 3: “Why a cache?”");
     session.apply(selfRating(session, "Why a cache?", [0, 1, 2]));
-    const high = debriefOf(session, SOUND);
+    const high = debriefFor(session, SOUND);
     expect(high.conversation.text).toContain("Self-rated: 3 of 3 key points");
     expect(high.practice.map(({ title }) => title)).not.toContain("Caching");
     expect(high.design).toEqual(low.design);
@@ -67,13 +54,13 @@ describe("the conversation", () => {
 
   test("a question that the assistant never passed on is not called unanswered", () => {
     const handed = [{ kind: "handover", to: "assistant" } as const, ...asked("Why?")];
-    const unheard = debriefOf(withEvents([...handed, { kind: "done" }]), SOUND);
+    const unheard = debriefFor(withEvents([...handed, { kind: "done" }]), SOUND);
     expect([unheard.unanswered, unheard.discussion]).toEqual([[], []]);
     const said = (text: string) => ({ kind: "turn", speaker: "interviewer", text }) as const;
-    expect(debriefOf(withEvents([...handed, said("Time is up.")]), SOUND).unanswered).toEqual([]);
+    expect(debriefFor(withEvents([...handed, said("Time is up.")]), SOUND).unanswered).toEqual([]);
     const left = { kind: "closed", outcome: "left", text: "" } as const;
     const heard = withEvents([...handed, said("Why?"), left]);
-    expect(debriefOf(heard, SOUND).unanswered).toEqual(["Why?"]);
+    expect(debriefFor(heard, SOUND).unanswered).toEqual(["Why?"]);
   });
 
   test("only a question and its points can be rated", () => {
@@ -84,7 +71,7 @@ describe("the conversation", () => {
 
   test("in a round that a person leads, a silent question is not called unanswered", () => {
     const session = withEvents(asked("Why?"), newSession({ role: "pair" }, SHORTENER));
-    const debrief = debriefOf(session, SOUND);
+    const debrief = debriefFor(session, SOUND);
     expect(debrief.unanswered).toEqual([]);
     expect(debrief.discussion).toHaveLength(1);
     expect(debrief.challenges?.map(({ state }) => state)).toEqual(Array(6).fill("passed"));
@@ -93,27 +80,15 @@ describe("the conversation", () => {
 
 test("the load of a design that is not whole is named as not judged", () => {
   const unfinished = SOUND.replace("\nWeb->>MySQL: write links [id=short-random, mode=insert]", "");
-  expect(debriefOf(withEvents([]), unfinished).notJudged).toContain(
+  expect(debriefFor(withEvents([]), unfinished).notJudged).toContain(
     "Load and failures, which kata computes only once the required requests work.",
   );
-});
-
-test("a design that kata does not compute is not said to hold up", () => {
-  const session = newSession();
-  const variant = createVariant(session.system, {});
-  const request = { variant, prefix: "decimal", hints: false, katas: [] } as const;
-  const { headline, notJudged } = debriefOf(
-    session,
-    renderMarkdown({ ...request, audience: "answers" }),
-  );
-  expect(headline).toMatch(/^Your worksheet passes\./);
-  expect(notJudged).toContain("Load and failures, which kata cannot compute for this worksheet.");
 });
 
 describe("the things to practice", () => {
   test("lead to the stage that teaches a fault", () => {
     const colliding = SOUND.replace("mode=insert", "mode=overwrite");
-    const [first] = debriefOf(
+    const [first] = debriefFor(
       newSession({ role: "pair" }, SHORTENER),
       colliding,
       RESOURCES,
@@ -123,24 +98,8 @@ describe("the things to practice", () => {
     expect(first?.command).toBe(`kata worksheet walk-through url-shortener --stage ${number}`);
   });
 
-  test("in edition 3, have a kata only for somebody with a coding round", () => {
-    const bad = ONE_COPY_3.replace("mode=insert", "mode=overwrite").replace("| 30 |", "| 2 |");
-    const kinds = (hasCodingRound: boolean, more = {}) =>
-      debriefOf(withEvents([]), bad, { stages: [], hasCodingRound, ...more }).practice.map(
-        ({ place }) => place.kind,
-      );
-    expect(kinds(true)).toContain("kata");
-    expect(kinds(true, { katas: ["geohash"] })).not.toContain("kata");
-    expect(kinds(false)).not.toContain("kata");
-  });
-
-  test("in edition 3, leave out estimates and details that were only skipped", () => {
-    const open = shortenerSheet({ hasEstimates: false, isTicked: false, edition: 3 });
-    expect(debriefOf(withEvents([]), open).practice).toEqual([]);
-  });
-
   test("are only gaps, so a sound sheet has none", () => {
-    expect(debriefOf(newSession({ role: "pair" }, SHORTENER), SOUND).practice).toEqual([]);
+    expect(debriefFor(newSession({ role: "pair" }, SHORTENER), SOUND).practice).toEqual([]);
   });
 });
 
@@ -152,7 +111,7 @@ test("an overload that only the twist causes is listed apart, and the estimates 
     { kind: "twist", index: 0 },
   ] as const;
   const session = withEvents(events, newSession({ role: "friend" }, system));
-  const debrief = debriefOf(session, SOUND, RESOURCES);
+  const debrief = debriefFor(session, SOUND, RESOURCES);
   expect(itemsOf(debrief, "Fails only with the twist's numbers")).toContain("Peak");
   expect(debrief.challenges?.map(({ state }) => state)).toEqual(Array(6).fill("passed"));
   expect(itemsOf(debrief, "Estimates")).toEqual(["3 of 3 about right"]);
@@ -164,7 +123,7 @@ test("a score from before the twist comes with the challenges of that sheet", ()
     { kind: "twist", index: 0 },
   ] as const;
   const session = withEvents(events, newSession({ role: "friend" }, SHORTENER));
-  const { challenges } = debriefOf(session, BLANK_ROUND, RESOURCES);
+  const { challenges } = debriefFor(session, BLANK_ROUND, RESOURCES);
   expect(challenges?.filter(({ state }) => state !== "passed")).toMatchObject([
     { id: "machineDies", state: "failed" },
   ]);
@@ -173,7 +132,7 @@ test("a score from before the twist comes with the challenges of that sheet", ()
 test("a challenge whose fault only changes its name, or is no longer stated, is not fixed", () => {
   const fixed = (first: string, final: string): string[] => {
     const session = withEvents([{ kind: "snapshot", of: "first", text: first }]);
-    const { challenges = [] } = debriefOf(session, final);
+    const { challenges = [] } = debriefFor(session, final);
     return challenges.flatMap(({ id, state }) => (state === "fixed" ? id : []));
   };
   expect(fixed(ONE_COPY, ONE_COPY.replaceAll("MySQL", "Postgres"))).toEqual([]);
@@ -190,6 +149,6 @@ test.each([
   const request = { audience: "answers", prefix: "decimal", hints: false, katas: [] } as const;
   const ours = renderMarkdown({ ...request, variant: createVariant(session.system, {}) });
   expect(ours).toMatch(place);
-  const debrief = debriefOf(session, ours.replace(place, replacement));
+  const debrief = debriefFor(session, ours.replace(place, replacement));
   expect(JSON.stringify(debrief)).not.toMatch(/policy:|\w=\w/);
 });

@@ -2,12 +2,11 @@ import { expect, test } from "vitest";
 import { loadSystem } from "../../designs/authoring/open/load-system.ts";
 import { PACKAGE_ROOT } from "../../files/package-root.ts";
 import { sheetWith } from "../../fixtures/played-round.ts";
-import { itemsOf, withEvents } from "../../fixtures/logged-round.ts";
+import { debriefFor, itemsOf, withEvents } from "../../fixtures/logged-round.ts";
 import { SHORTENER, shortenerSheet } from "../../fixtures/round-sheets.ts";
 import { newSession } from "../../fixtures/typed-session.ts";
 import { gradeSheet } from "../../rounds/design/grade-round.ts";
 import type { UntimedEvent } from "../../rounds/design/session-event.ts";
-import { debriefOf } from "./debrief.ts";
 
 const SOUND = shortenerSheet();
 const ONE_COPY = shortenerSheet({ copies: "1" });
@@ -22,7 +21,7 @@ function posed(topic: "weakness" | "talk"): UntimedEvent {
 
 function debriefAfter(first: string, ...events: UntimedEvent[]) {
   const session = newSession({ level: "staff" }, SHORTENER);
-  return debriefOf(
+  return debriefFor(
     withEvents([{ kind: "snapshot", of: "first", text: first }, ...events], session),
     SOUND,
   );
@@ -74,7 +73,7 @@ test("an estimate that follows from an earlier one is about right, as the interv
     .replace("| 139 K", "| 240 K");
   const session = newSession({}, uber);
   expect(gradeSheet(session, sheet).estimates.rows.some(({ carried }) => carried)).toBe(true);
-  expect(itemsOf(debriefOf(session, sheet), "Estimates")).toEqual([
+  expect(itemsOf(debriefFor(session, sheet), "Estimates")).toEqual([
     "4 of 4 about right in your first design",
   ]);
 });
@@ -88,6 +87,6 @@ test("a challenge that passes in the end is not called failed, even if the score
     newSession({ role: "friend" }, SHORTENER),
   );
   const worse = shortenerSheet({ hasEstimates: false }).replace("mode=insert", "mode=overwrite");
-  const { workOn } = debriefOf(session, worse);
+  const { workOn } = debriefFor(session, worse);
   expect(workOn.map(({ label }) => label)).toEqual(["Passed only after the twist"]);
 });

@@ -86,11 +86,16 @@ const STEPS: Record<PlanItem["kind"], { item: object; enough: Work[]; short: Wor
   },
   worksheet: {
     item: { slug: "uber" },
-    enough: [{ sheet: { ...DRAWN, holdsUp: true } }, { sheet: DRAWN, walked: [FIRST_STAGE] }],
+    enough: [
+      { sheet: { ...DRAWN, holdsUp: true } },
+      { sheet: BLANK, milestones: ["passed uber"] },
+      { milestones: ["designed uber"] },
+      { sheet: DRAWN, walked: [FIRST_STAGE] },
+    ],
     short: [
       { walked: [FIRST_STAGE, ENDING] },
       { sheet: { ...BLANK, points: 40 }, walked: [ENDING] },
-      { sheet: { ...DRAWN, points: 59 } },
+      { sheet: { ...DRAWN, points: 59 }, milestones: ["scored uber", "passed twitter"] },
       { sheet: DRAWN, walked: [{ ...ENDING, system: "twitter" }] },
     ],
   },
@@ -162,4 +167,9 @@ test("a beginner's level is done once it is solved, and all levels as one step a
   expect(isDoneWith([...solved.slice(1), ENDING], number)).toBe(false);
   expect(isDoneWith(solved.slice(0, 1), number)).toBe(true);
   expect(isDoneWith(solved)).toBe(true);
+});
+
+test("in a beginner's plan, a worksheet that once had enough points stays done", () => {
+  const work = { sheet: BLANK, milestones: ["scored uber"], isBeginner: true };
+  expect(isDoneAfter({ kind: "worksheet", slug: "uber" }, work)).toBe(true);
 });

@@ -7,15 +7,13 @@ import { type Records, mocksOf } from "../../records/history/records.ts";
 import { isEmptyRound, type MockEnd } from "../../records/history/rounds.ts";
 import { MAX_NEW_PER_DAY } from "../cards/plan-cards.ts";
 import type { WalkThroughEvent } from "../walk-throughs/walk-through-log.ts";
+import { earnedBy } from "../worksheets/design-milestones.ts";
 import type { SheetStanding } from "../worksheets/sheet-standing.ts";
 import { CORE } from "../syllabus/most-asked.ts";
 import type { PlanItem } from "./plan-item.ts";
 import type { RatedCard } from "./rated-cards.ts";
 import { curriculumOf, type SavedPlan } from "./saved-plan.ts";
 import { completingEvent } from "./walk-through-levels.ts";
-
-/** The points that complete a worksheet step. Below the pass mark, so that a real first try advances the plan. */
-const WORKSHEET_POINTS = 40;
 
 /** The rule of `isDone`, in words for the user. */
 export const GOALS: Readonly<Record<PlanItem["kind"], string>> = {
@@ -74,7 +72,8 @@ export function isDone(
   plan: Pick<SavedPlan, "edition" | "isBeginner">,
 ): boolean {
   const { kind, slug, step, minutes } = item;
-  const { isDrawn = false, holdsUp = false, points = 0 } = sheets.get(slug) ?? {};
+  const { isComplete, hasEnoughPoints } = earnedBy(slug, milestones, sheets.get(slug));
+  const isDrawn = isComplete || sheets.get(slug)?.isDrawn === true;
   const walked = walkThroughs.filter(({ system }) => system === slug);
   switch (kind) {
     case "lesson":
@@ -97,10 +96,10 @@ export function isDone(
       // If a walk-through follows, a drawn design is done once the user opens that walk-through, whatever its
       // points.
       return (
-        holdsUp ||
+        isComplete ||
         (curriculumOf(plan) === "designs" && !plan.isBeginner
           ? isDrawn && walked.length > 0
-          : points >= WORKSHEET_POINTS)
+          : hasEnoughPoints)
       );
     case "walk-through":
       return completingEvent(item, walked, plan.isBeginner) !== undefined;

@@ -1,4 +1,4 @@
-import { findKata, readIndex } from "../../katas/catalog/read-index.ts";
+import { readIndex } from "../../katas/catalog/read-index.ts";
 import type { Context } from "../../model/context.ts";
 import { KataError } from "../../model/kata-error.ts";
 import { type Grade, isPass, isFullGrade, isSolving } from "../../records/history/grade.ts";
@@ -8,32 +8,20 @@ import { readRecords } from "../../records/history/records.ts";
 import { type Attempt, locateAttempt } from "../../records/attempts/locate-attempt.ts";
 import { findWorkspace } from "../../records/workspace.ts";
 
-export interface RegradeChoice {
-  readonly slugs?: readonly string[];
-  /** Every attempt in the workspace, graded or not. */
-  readonly all?: boolean;
-}
-
 export interface AttemptToRegrade extends Attempt {
   /** The grade of this exact code; undefined if it was edited since, or never graded. */
   readonly grade: Grade | undefined;
 }
 
-/**
- * Selects the named attempts, all attempts, or those graded by an older spec.
- * @throws KataError as `locateAttempt`, for a named attempt
- */
+/** Selects the attempts that an older spec graded, or with `all` every attempt, graded or not. */
 export async function attemptsToRegrade(
   ctx: Context,
-  { slugs = [], all }: RegradeChoice,
+  { all }: { readonly all?: boolean },
 ): Promise<readonly AttemptToRegrade[]> {
   const records = readRecords(ctx);
-  const isNamed = slugs.length > 0;
-  const selected = isNamed
-    ? await Promise.all([...new Set(slugs)].map((slug) => findKata(ctx, slug)))
-    : (await readIndex(ctx)).filter(
-        (entry) => all === true || isByOlderSpec(records.of(entry.slug), entry),
-      );
+  const selected = (await readIndex(ctx)).filter(
+    (entry) => all === true || isByOlderSpec(records.of(entry.slug), entry),
+  );
   const found = await Promise.all(
     selected.map(async ({ slug }) => {
       const record = records.of(slug);
@@ -42,9 +30,7 @@ export async function attemptsToRegrade(
         return gradedAttempt(ctx, record, current.file) ?? { ...current, grade: undefined };
       } catch (error) {
         if (!(error instanceof KataError) || error.code !== "attempt-missing") throw error;
-        const graded = gradedAttempt(ctx, record);
-        if (graded === undefined && isNamed) throw error;
-        return graded;
+        return gradedAttempt(ctx, record);
       }
     }),
   );

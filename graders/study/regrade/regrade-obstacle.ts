@@ -3,6 +3,7 @@ import { readStub } from "../../katas/catalog/levels/read-stub.ts";
 import { tokensOf } from "../../katas/catalog/tokens.ts";
 import { describeFileError } from "../../files/describe-file-error.ts";
 import { readInput } from "../../files/read-input.ts";
+import { decodeText } from "../../model/decode-text.ts";
 import { MAX_BYTES } from "../../model/input-limits.ts";
 import type { Kata } from "../../model/kata.ts";
 import { languageOf } from "../../model/language.ts";
@@ -25,7 +26,7 @@ export function regradeObstacle(
     return `the code that was graded is gone or changed. Grade what you have: kata grade ${kata.slug}`;
   let source: string;
   try {
-    source = readInput(file, MAX_BYTES.attempt).toString();
+    source = decodeText(readInput(file, MAX_BYTES.attempt));
   } catch (error) {
     return `its file cannot be read: ${describeFileError(error)}`;
   }

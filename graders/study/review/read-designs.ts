@@ -9,6 +9,7 @@ import { MAX_BYTES } from "../../model/input-limits.ts";
 import { KataError } from "../../model/kata-error.ts";
 import type { Kata } from "../../model/kata.ts";
 import { meanCost } from "../../katas/grading/grade/add-costs.ts";
+import { decodeLossy } from "../../model/decode-text.ts";
 import { type Language, languageOf } from "../../model/language.ts";
 import { type Grade, isFullGrade } from "../../records/history/grade.ts";
 import { isGradedSource } from "../../records/history/graded-file.ts";
@@ -80,7 +81,7 @@ export async function readDesigns(
     designs: designs.map((entry) => ({
       ...entry,
       cost: entry.name === "yours" ? grade?.cost : costOf(kata, entry.name),
-      lines: countLines(readFileSync(entry.file, "utf8"), languageOf(entry.file)),
+      lines: countLines(decodeLossy(readFileSync(entry.file)), languageOf(entry.file)),
     })),
     grade,
     budgets,

@@ -16,7 +16,7 @@ import { readReadiness, withCardQuestions } from "./read-readiness.ts";
 
 const system = "url-shortener";
 const COLLIDING = SHEET.replace("mode=insert", "mode=overwrite");
-const OF_EDITION_3 = wholeSheet(3);
+const WHOLE = wholeSheet();
 const LOG = ".kata/first-designs.ndjson";
 
 /** A test user whose clock advances by a second at each read. */
@@ -92,15 +92,17 @@ test("a mock interview's design weighs less until its optional requests are draw
   expect(await evidence("races")).toMatchObject([{ weight: 2 }]);
 });
 
-test("in edition 3, a design weighs less until all of its requests are drawn", async () => {
+test("a design weighs less until all of its requests are drawn", async () => {
   const { begin, draw, evidence } = user();
   begin();
-  await draw(OF_EDITION_3.replace("Web->>MySQL: read clicks\n", ""));
-  expect(await evidence("races")).toMatchObject([
+  await draw(WHOLE.replace("Web->>MySQL: read clicks\n", ""));
+  expect(await evidence("data-modeling")).toMatchObject([
     { weight: 0.5, discounts: ["untimed", "partial", "few-checks"] },
   ]);
-  await draw(OF_EDITION_3);
-  expect(await evidence("races")).toMatchObject([{ weight: 1 }]);
+  await draw(WHOLE);
+  expect(await evidence("data-modeling")).toMatchObject([
+    { discounts: expect.not.arrayContaining(["partial"]) },
+  ]);
 });
 
 test("one mistake caps a design's score, however much else it got right", async () => {

@@ -20,12 +20,11 @@ import { systemTitles } from "../worksheets/system-titles.ts";
 import { type DayActivity, recentActivity } from "./activity.ts";
 import { type ChapterProgress, chapterProgress } from "./chapter-progress.ts";
 import {
-  type DesignWork,
+  type SheetWork,
   interviewsIn,
   type InterviewWork,
   worksheetsIn,
 } from "../worksheets/design-work.ts";
-import type { SheetStanding } from "../worksheets/sheet-standing.ts";
 import { datesOfWork } from "./logged-work.ts";
 import type { Agenda } from "./read-agenda.ts";
 import type { Status, StatusWithSources } from "./read-status.ts";
@@ -41,7 +40,7 @@ export interface Progress
   readonly cards: number;
   readonly activity: readonly DayActivity[];
   readonly chapters: readonly ChapterProgress[];
-  readonly designs: readonly (DesignWork & SheetStanding)[];
+  readonly designs: readonly SheetWork[];
   /** Oldest first. */
   readonly rounds: readonly (Dated<MockEnd> & {
     /** The title of a design interview's problem, or else the slug. */

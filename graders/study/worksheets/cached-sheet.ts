@@ -2,6 +2,7 @@ import { existsSync, statSync } from "node:fs";
 import { join } from "node:path";
 import { packageVersion } from "../../katas/catalog/paths.ts";
 import { readCache, writeState } from "../../files/state-file.ts";
+import { keepEarned } from "./design-milestones.ts";
 import type { SheetStanding } from "./sheet-standing.ts";
 import { STATE } from "../../records/workspace.ts";
 
@@ -24,6 +25,7 @@ export async function cachedSheet(
   if (cached?.stamp === stamp) return cached.standing;
   const { sheetStanding } = await import("./sheet-standing.ts");
   const standing = await sheetStanding(workspace, file);
+  if (standing?.system === system) keepEarned(workspace, system, standing);
   try {
     if (existsSync(join(workspace, STATE))) writeState(cacheFile, { stamp, standing });
   } catch {

@@ -6,6 +6,7 @@ import { readSessionLog } from "../../rounds/design/session-log.ts";
 import { type CalendarDate, dateOf } from "../calendar-date.ts";
 import { namesIn } from "../../files/look-up.ts";
 import { cachedSheet } from "./cached-sheet.ts";
+import { keepEarned } from "./design-milestones.ts";
 import type { SheetStanding } from "./sheet-standing.ts";
 
 /** A worksheet or an interview. The history does not record them, so their files are read. */
@@ -16,6 +17,11 @@ export interface DesignWork {
   readonly date: CalendarDate;
 }
 
+export interface SheetWork extends DesignWork, SheetStanding {
+  /** Whether the design passes now, or did when it was graded before. */
+  readonly hasPassed: boolean;
+}
+
 /**
  * The user's worksheets, each with its grade.
  * @param isCached whether to reuse a grade until the file changes. Safe only where the tasks cannot change.
@@ -23,7 +29,7 @@ export interface DesignWork {
 export async function worksheetsIn(
   workspace: string,
   { isCached = false } = {},
-): Promise<(DesignWork & SheetStanding)[]> {
+): Promise<SheetWork[]> {
   const names = namesIn(join(workspace, "worksheets")).filter((name) =>
     /(?<!\.(?:answers|shared))\.md$/.test(name),
   );
@@ -32,9 +38,10 @@ export async function worksheetsIn(
     const standing = isCached
       ? await cachedSheet(workspace, basename(name, ".md"))
       : await (await import("./sheet-standing.ts")).sheetStanding(workspace, file);
-    return standing === undefined
-      ? []
-      : [{ name, ...standing, date: dateOf(statSync(file).mtime) }];
+    if (standing === undefined) return [];
+    const { system, holdsUp } = standing;
+    const hasPassed = name === `${system}.md` ? keepEarned(workspace, system, standing) : holdsUp;
+    return [{ name, ...standing, hasPassed, date: dateOf(statSync(file).mtime) }];
   });
   return (await Promise.all(rows)).flat();
 }

@@ -4,7 +4,7 @@ import { folderWith } from "../../fixtures/folder-with.ts";
 import { SHEET } from "../../fixtures/whole-shortener.ts";
 import { sheetStanding } from "./sheet-standing.ts";
 
-function standingOf(text: string) {
+function standingOf(text: string | Buffer) {
   const workspace = folderWith({ "sheet.md": text });
   return sheetStanding(workspace, join(workspace, "sheet.md"));
 }
@@ -23,4 +23,17 @@ test("a design that passes its review also holds up for the plan", async () => {
   const standing = await standingOf(SHEET);
   expect(standing?.state).toContain("passes");
   expect(standing?.holdsUp).toBe(true);
+});
+
+test.each([
+  ["is not valid UTF-8", Buffer.concat([Buffer.from(SHEET), Buffer.of(0x92)])],
+  ["line 1 has zero bytes", Buffer.from(SHEET, "utf16le")],
+])("a design in another encoding is drawn, but gets no grade: %s", async (why, bytes) => {
+  expect(await standingOf(bytes)).toMatchObject({
+    system: "url-shortener",
+    state: expect.stringContaining(why),
+    isDrawn: true,
+    holdsUp: false,
+    points: 0,
+  });
 });

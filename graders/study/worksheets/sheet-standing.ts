@@ -1,3 +1,4 @@
+import { readFileSync } from "node:fs";
 import { gradeWorksheet } from "../../worksheets/grade-worksheet.ts";
 import type { WorksheetReport } from "../../designs/review/points/worksheet-report.ts";
 import { KataError } from "../../model/kata-error.ts";
@@ -5,18 +6,15 @@ import { openSystem } from "../../designs/authoring/open/open-system.ts";
 import { parseWorksheet } from "../../designs/sheet/document/parse-worksheet.ts";
 import { pointsOf } from "../../rounds/design/report/score-round.ts";
 import { PASS_MARK_PERCENT } from "../../designs/review/points/pass-mark.ts";
-import { readSheetFile } from "../../rounds/design/interview-folder.ts";
+import { EncodingError, skimText } from "../../model/decode-text.ts";
+import { readSheetFile } from "../../rounds/design/read-sheet-file.ts";
+import { migrateSheet } from "../../worksheets/migrate-sheet.ts";
+import { type SheetResult, sheetResult } from "./sheet-result.ts";
 
-export interface SheetStanding {
+export interface SheetStanding extends SheetResult {
   readonly system: string;
   readonly title: string;
   readonly state: string;
-  /** Out of 100. */
-  readonly points: number;
-  /** Whether at least one request is traced. The board's guide ends at the same point. */
-  readonly isDrawn: boolean;
-  /** Whether the design survives its load and failures, regardless of the rest of the worksheet. */
-  readonly holdsUp: boolean;
 }
 
 /** Grades a worksheet file. Undefined if the file is not a worksheet. */
@@ -24,24 +22,27 @@ export async function sheetStanding(
   workspace: string,
   file: string,
 ): Promise<SheetStanding | undefined> {
-  const sheet = parseWorksheet(readSheetFile(file) ?? "");
+  try {
+    return await standingOf(workspace, readSheetFile(file) ?? "");
+  } catch (error) {
+    const { cause } = error as Error;
+    if (!(cause instanceof EncodingError)) throw error;
+    // Invalid bytes could change the grade, but not which problem it is or how much is drawn.
+    const skimmed = await standingOf(workspace, migrateSheet(skimText(readFileSync(file))));
+    const state = `cannot be graded: ${cause.message}`;
+    return skimmed && { ...skimmed, points: 0, holdsUp: false, state };
+  }
+}
+
+async function standingOf(workspace: string, text: string): Promise<SheetStanding | undefined> {
+  const sheet = parseWorksheet(text);
   if (sheet.front === undefined) return undefined;
   const { system } = sheet.front;
   try {
     const report = gradeWorksheet(await openSystem(workspace, system), sheet, {
-      hints: false,
       threshold: PASS_MARK_PERCENT,
     });
-    const { design } = report;
-    const points = pointsOf(report);
-    return {
-      system,
-      title: report.title,
-      points,
-      isDrawn: design === null ? report.diagram.isDrawn : design.hasLoad,
-      holdsUp: design === null ? report.reached : design.missedGates.length === 0,
-      state: stateOf(report),
-    };
+    return { system, title: report.title, ...sheetResult(report), state: stateOf(report) };
   } catch (error) {
     // Rethrow a lost connection on the site, since it does not mean that the worksheet cannot be graded.
     if (!(error instanceof KataError) || error.code === "site-unreachable") throw error;
@@ -56,10 +57,8 @@ export async function sheetStanding(
   }
 }
 
-/** The worksheet's state in words. A computed design shows its points only once it passes. */
+/** The worksheet's state in words. It shows its points only once it passes. */
 function stateOf(report: WorksheetReport): string {
   if (report.reached) return `${pointsOf(report)} points, passes`;
-  return report.design === null
-    ? `${pointsOf(report)} points, does not pass yet`
-    : "does not pass yet";
+  return "does not pass yet";
 }

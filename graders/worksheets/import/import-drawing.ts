@@ -1,6 +1,6 @@
 import { drawingFormat } from "../../designs/sheet/document/drawing-format.ts";
 import { type NumberedLine, numberLines } from "../../designs/text/numbered-line.ts";
-import { splitStatements } from "../../compat/format-1/diagram/split-statements.ts";
+import { splitStatements } from "./split-statements.ts";
 import { anyOf, wordList } from "../../model/any-of.ts";
 import { MAX_BYTES, MAX_COUNT } from "../../model/input-limits.ts";
 import { importExcalidraw } from "./import-excalidraw.ts";
@@ -28,7 +28,7 @@ const IMAGE = /^\s*(?:.?PNG\r?\n|(?:<\?xml[^>]*>\s*)?<svg\b|data:image\/)/;
 
 /** Reads the boxes and arrows of a text that the user pasted or dropped, or says why there are none. */
 export function importDrawing(written: string): ImportedDrawing | Refusal {
-  const drawing = readAnyFormat(written.replace(/^\uFEFF/, "").replace(/\r\n?/g, "\n"));
+  const drawing = readAnyFormat(written.replace(/\r\n?/g, "\n"));
   if ("refused" in drawing) return drawing;
   if (drawing.boxes.length === 0) return { refused: "no-boxes" };
   return isTooLarge(drawing) ? { refused: "too-large" } : drawing;

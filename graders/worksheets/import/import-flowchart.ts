@@ -1,5 +1,5 @@
-import { groupIdOf, readFlowchart } from "../../compat/format-1/diagram/read-flowchart.ts";
-import { splitStatements } from "../../compat/format-1/diagram/split-statements.ts";
+import { groupIdOf, readFlowchart } from "./read-flowchart.ts";
+import { splitStatements } from "./split-statements.ts";
 import type { NumberedLine } from "../../designs/text/numbered-line.ts";
 import { directed, type ImportedDrawing, type Omission } from "./imported-drawing.ts";
 

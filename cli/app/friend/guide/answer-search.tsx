@@ -1,7 +1,7 @@
-import { type ReactElement, useState } from "react";
+import { type ReactElement, useMemo, useState } from "react";
 import { withCode } from "../../../ui/markdown/with-code.tsx";
 import { Button } from "../../../ui/parts/button.tsx";
-import { type Entry, entriesOf, findAnswers } from "./find-answers.ts";
+import { type Entry, entriesOf, indexAnswers } from "./find-answers.ts";
 import { useGuide } from "./guide-context.ts";
 
 const HEADINGS: Readonly<Record<Entry["group"], string>> = {
@@ -21,9 +21,10 @@ export function AnswerSearch({
 }): ReactElement {
   const { guide, showPanel } = useGuide();
   const [typed, setTyped] = useState("");
-  const entries = entriesOf(guide);
+  const entries = useMemo(() => entriesOf(guide), [guide]);
+  const find = useMemo(() => indexAnswers(entries), [entries]);
   const isSearching = typed.trim() !== "";
-  const found = findAnswers(entries, typed).slice(0, isCompact ? COMPACT_MATCHES : undefined);
+  const found = find(typed).slice(0, isCompact ? COMPACT_MATCHES : undefined);
   return (
     <div className="guide-search">
       <input

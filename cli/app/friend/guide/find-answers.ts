@@ -1,4 +1,5 @@
-import { isFiller, nameWords, singular, wordsOf } from "../../../../graders/designs/index.ts";
+import MiniSearch from "minisearch";
+import { isFiller, singular, wordsOf } from "../../../../graders/designs/index.ts";
 import type { InterviewGuide } from "../../../../graders/rounds/index.ts";
 import { termsIn } from "../../../ui/guide/plain-terms.ts";
 
@@ -30,25 +31,21 @@ export function entriesOf({ figures, answers, scope }: InterviewGuide): Entry[] 
   ];
 }
 
-/** The entries that share a word with a typed word or question, best first. A word in a title counts double. */
-export function findAnswers(entries: readonly Entry[], typed: string): Entry[] {
-  const words = wordsOf(typed.toLowerCase());
-  const telling = words.filter(
-    (word) => !isFiller(word, "question") && !/^(?:many|much)$/.test(word),
-  );
-  const stems = (telling.length > 0 ? telling : words).map((word) =>
-    singular(word).slice(0, STEM_LETTERS),
-  );
-  const hits = (text: string): number =>
-    stems.filter((stem) => nameWords(text.toLowerCase()).some((word) => word.startsWith(stem)))
-      .length;
-  return entries
-    .map((entry) => {
-      const { title, text, keywords = [] } = entry;
-      const score = hits(title) + hits([title, text, ...keywords].join(" "));
-      return { entry, score };
-    })
-    .filter(({ score }) => score > 0)
-    .toSorted((a, b) => b.score - a.score)
-    .map(({ entry }) => entry);
+/** Returns a search for the entries that share a word with a typed word or question, best first. */
+export function indexAnswers(entries: readonly Entry[]): (typed: string) => Entry[] {
+  const index = new MiniSearch<Entry & { id: number }>({
+    fields: ["title", "text", "keywords"],
+    processTerm: (word) => singular(word.toLowerCase()).slice(0, STEM_LETTERS),
+    // Favors a short title, as those of numbers are, over a long one with the same words.
+    searchOptions: { prefix: true, boost: { title: 8 }, bm25: { k: 2, b: 1, d: 0.5 } },
+  });
+  index.addAll(entries.map((entry, id) => ({ ...entry, id })));
+  return (typed) => {
+    const words = wordsOf(typed.toLowerCase());
+    const telling = words.filter(
+      (word) => !isFiller(word, "question") && !/^(?:many|much)$/.test(word),
+    );
+    const query = (telling.length > 0 ? telling : words).join(" ");
+    return index.search(query).flatMap(({ id }) => entries[id as number] ?? []);
+  };
 }

@@ -2,7 +2,7 @@ import { expect, test } from "vitest";
 import { SHORTENER } from "../../../../graders/fixtures/round-sheets.ts";
 import { newSession } from "../../../../graders/fixtures/typed-session.ts";
 import { FriendResult, interviewGuide } from "../../../../graders/rounds/index.ts";
-import { entriesOf, findAnswers } from "./find-answers.ts";
+import { entriesOf, indexAnswers } from "./find-answers.ts";
 import { NO_NOTES, resultOf, withMark } from "./guide-notes.ts";
 import { placeIn } from "./script-place.ts";
 
@@ -16,7 +16,7 @@ test.each([
   ["do they log in", "Do users need an account?"],
   ["how long do we keep links", "How long links are kept"],
 ])("a search for %j finds its answer first", (typed, title) => {
-  expect(findAnswers(entriesOf(GUIDE), typed)[0]?.title).toBe(title);
+  expect(indexAnswers(entriesOf(GUIDE))(typed)[0]?.title).toBe(title);
 });
 
 test("Next leads through the planned steps, and taking every extra question leads through all", () => {

@@ -1,6 +1,5 @@
 import type { ReactElement } from "react";
 import { OTHER_DESIGNS } from "../../../../graders/rounds/index.ts";
-import { DIAGRAM_KEY } from "../../../ui/guide/guide-markdown.ts";
 import { Banner } from "../../../ui/parts/banner.tsx";
 import { GuideBoard } from "./guide-board.tsx";
 import { useGuide } from "./guide-context.ts";
@@ -13,14 +12,7 @@ export function OurDesign(): ReactElement {
       <Banner>
         <p>{OTHER_DESIGNS}</p>
       </Banner>
-      {page.system.design === undefined ? (
-        <>
-          <pre>{guide.ours.diagram}</pre>
-          <p className="soft">{DIAGRAM_KEY}</p>
-        </>
-      ) : (
-        <GuideBoard page={page} sheet={page.markdown} label="Our design" />
-      )}
+      <GuideBoard page={page} sheet={page.markdown} label="Our design" />
       {story && (
         <>
           <h2>Why it looks like this</h2>

@@ -34,12 +34,9 @@ export function TheirDesign(): ReactElement {
         <DesignInbox />
       </>
     );
-  const { isDrawn, steps, estimates, dataModel, api, flowchart } = review;
-  const isComputed = page.system.design !== undefined;
+  const { isDrawn, steps, estimates, dataModel, api } = review;
   // On a wide screen, the board comes first, since the script beside it already has the questions.
-  const board = isDrawn && isComputed && (
-    <GuideBoard page={page} sheet={sheet} label="Their design" />
-  );
+  const board = isDrawn && <GuideBoard page={page} sheet={sheet} label="Their design" />;
   return (
     <>
       <DesignInbox />
@@ -51,14 +48,6 @@ export function TheirDesign(): ReactElement {
         </p>
       )}
       {isWide && board}
-      {isDrawn && !isComputed && (
-        <>
-          <p>
-            kata cannot test designs for this problem, so it has no findings. This is their diagram:
-          </p>
-          <pre>{flowchart}</pre>
-        </>
-      )}
       <Challenges steps={steps} />
       {!isWide && board}
       <h2>What they wrote down</h2>

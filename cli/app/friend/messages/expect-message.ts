@@ -18,8 +18,8 @@ const NEW_DESIGN = 'Ask the candidate to press "Send my design", and paste that 
 export async function expectDesign(text: string, ours: RoundTerms): Promise<SentDesign> {
   const { front } = parseWorksheet(text);
   if (front !== undefined) {
-    const { system, version, set: overrides } = front;
-    requireSameRound("design", { ...ours, system, version, overrides }, ours, NEW_GUIDE);
+    const { system, set: overrides } = front;
+    requireSameRound("design", { ...ours, system, overrides }, ours, NEW_GUIDE);
     return { sheet: text, isTwisted: false };
   }
   const message = await readPasted(text);
@@ -29,10 +29,10 @@ export async function expectDesign(text: string, ours: RoundTerms): Promise<Sent
   return message;
 }
 
-/** @throws WorkspaceError unless the worksheet is for this interview's design problem and version */
+/** @throws WorkspaceError unless the worksheet is for this interview's design problem */
 export function requireOwnSheet(sheet: string, ours: RoundTerms): void {
   const { front } = parseWorksheet(sheet);
-  if (front?.system !== ours.system || front.version !== ours.version)
+  if (front?.system !== ours.system)
     throw refusal("The worksheet in this message does not belong to this interview.", NEW_DESIGN);
 }
 

@@ -1,5 +1,5 @@
 import { type ReactElement, useRef, useState } from "react";
-import { MAX_BYTES } from "../../../../graders/model/index.ts";
+import { decodeText, encodingErrorOf, MAX_BYTES } from "../../../../graders/model/index.ts";
 import { Button } from "../../../ui/parts/button.tsx";
 import { ErrorNotice } from "../../controls/error-notice.tsx";
 import { refusal } from "./message-text.ts";
@@ -74,5 +74,8 @@ export function PasteBox({ label, open }: Props): ReactElement {
 async function textOf(file: File): Promise<string> {
   if (file.size > MAX_BYTES.worksheet)
     throw refusal(`${file.name} is too large for a message from kata.`, "Choose another file.");
-  return await file.text();
+  const bytes = new Uint8Array(await file.arrayBuffer());
+  const error = encodingErrorOf(bytes);
+  if (error === undefined) return decodeText(bytes);
+  throw refusal(`Line ${error.line} of ${file.name} ${error.why}.`, "Save the file as UTF-8.");
 }

@@ -22,10 +22,10 @@ const Preview = onFirstUse(loadPreview);
 export function SayIt(): ReactNode {
   const model = useModel();
   const [address] = useLocation();
-  const { hasBoard, ui } = useWhiteboard();
+  const { ui } = useWhiteboard();
   const { live, lockedStages = [] } = use(RoundContext) ?? {};
   // Hidden in an assisted interview, which has its own chat, and while Trace is locked: a preview reveals requests.
-  if (!hasBoard || live?.session.isAssisted || lockedStages.includes("trace")) return null;
+  if (live?.session.isAssisted || lockedStages.includes("trace")) return null;
   if (model !== null) return <FieldOrPreview key={address} address={address} />;
   if (ui.view !== "board" || ui.stage !== "draw" || ui.isRunLocked) return null;
   return (

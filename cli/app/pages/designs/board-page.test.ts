@@ -74,20 +74,19 @@ test("a sheet is submitted in Review alone: as it opens, after each answer, and 
   expect(submitted).toEqual(["drawn", "answer", "typed step", "before closing the tab", "figure"]);
 });
 
-test("a blank sheet of an earlier edition is blank, until the user writes on it", async () => {
+test("a blank sheet of an earlier release is blank, until the user writes on it", async () => {
   const { designs } = testWorkspace();
   const { markdown, system } = await designs.open({
     system: "url-shortener",
     audience: "candidate",
   });
-  const earlier = renderBlank(createVariant(system), 3)
-    .replace(/^edition: \d+$/m, "edition: 2")
+  const earlier = renderBlank(createVariant(system))
+    .replace("set: {}", "$&\nedition: 2")
     .replace("Round freely.", "");
   expect(earlier).not.toBe(markdown);
   expect(isBlankSheet(earlier, markdown)).toBe(true);
   for (const [empty, filled] of [
     ["| | | | | | |", "| API | service | | | | |"],
-    ["- [ ]", "- [x]"],
     ["```text\n", "```text\nShort links.\n"],
     ["sequenceDiagram\n```", "sequenceDiagram\nClient->>API: shorten\n```"],
     ["| per second | |", "| per second | 40 |"],

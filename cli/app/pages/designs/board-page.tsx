@@ -1,4 +1,5 @@
 import { type ReactElement, type ReactNode, useEffect, useRef } from "react";
+import { ErrorBoundary } from "react-error-boundary";
 import { isPolicyLine, readBoard, readSheet } from "../../../../graders/designs/index.ts";
 import { Button } from "../../../ui/parts/button.tsx";
 import { ADDRESS } from "../../../workspace/api/addresses.ts";
@@ -17,9 +18,18 @@ import { ShareButton } from "./share-button.tsx";
 import { UnusableSheet, whyUnusable } from "./unusable-sheet.tsx";
 import { useFileSheet } from "./use-file-sheet.ts";
 import { useSystem } from "./use-system.ts";
+import { UngradedSheet } from "./ungraded-sheet.tsx";
 
 /** The board on which the user solves a design problem. */
 export function BoardPage({ slug }: { readonly slug: string }): ReactElement {
+  return (
+    <ErrorBoundary fallbackRender={({ error }) => <UngradedSheet slug={slug} error={error} />}>
+      <OwnBoard slug={slug} />
+    </ErrorBoundary>
+  );
+}
+
+function OwnBoard({ slug }: { readonly slug: string }): ReactElement {
   const page = useSystem(slug);
   const file = useSyncedFile(`worksheets/${page.file}`, page.markdown);
   const sheet = useFileSheet(file);
@@ -101,7 +111,7 @@ function answersIn(text: string): string {
   const { front, rows, slots, design } = readSheet(text).worksheet;
   const lines = [...(design?.boxes ?? []), ...(design?.questions ?? [])].map((it) => it.text);
   return JSON.stringify([
-    [front?.version, front?.set, front?.areEstimatesSkipped],
+    [front?.set, front?.areEstimatesSkipped],
     [...rows.values()].map(({ answer, how, given }) => answer + how + given).filter(Boolean),
     [...slots.values()].map(({ body }) => body),
     lines.filter((line) => /^\s*\|.*\w|\[\w\]/.test(line) || isPolicyLine(line)),

@@ -1,6 +1,6 @@
 import { type ReactElement, type ReactNode, useMemo, useState } from "react";
 import { Link } from "wouter";
-import type { Place, Way } from "../../../../graders/study/index.ts";
+import { debriefOf, type Place, type Way, withRating } from "../../../../graders/study/index.ts";
 import { Banner } from "../../../ui/parts/banner.tsx";
 import { Button } from "../../../ui/parts/button.tsx";
 import { PageHeader } from "../../../ui/parts/page-header.tsx";
@@ -14,7 +14,9 @@ import { useAction, useData } from "../../data/use-workspace.ts";
 import { WithOpinion } from "../../model/opinion/with-opinion.tsx";
 import { useModel } from "../../model/use-model.ts";
 import { LiveRound } from "../../whiteboard/interview/live-round.ts";
-import { RatedReport } from "../../whiteboard/report/round-report.tsx";
+import { FirstPage, Summaries } from "../../whiteboard/report/first-page.tsx";
+import { ReportDetails } from "../../whiteboard/report/report-details.tsx";
+import { RoundReport } from "../../whiteboard/report/round-report.tsx";
 import { useSheet } from "../../whiteboard/state/use-sheet.ts";
 import { WhiteboardView } from "../../whiteboard/whiteboard-view.tsx";
 import { FriendOpinion } from "./friend/friend-opinion.tsx";
@@ -24,6 +26,10 @@ import { useSystem } from "./use-system.ts";
 
 const ReportButton = onFirstUse(
   async () => (await import("../../model/opinion/report-button.tsx")).ReportButton,
+);
+
+const WrittenReportView = onFirstUse(
+  async () => (await import("./written-report.tsx")).WrittenReportView,
 );
 
 const OUTCOMES = {
@@ -48,9 +54,7 @@ export function EndedRound({
   const stored = useData(["round sheet", sheetPath], ({ files }) =>
     files.read({ path: sheetPath }),
   );
-  const resources = useData(["round resources", system], ({ rounds }) =>
-    rounds.resources({ system }),
-  );
+  const { grade, written } = useData(["round report", id], ({ rounds }) => rounds.report({ id }));
   const rating = useAction(({ rounds }, answer: { question: string; made: readonly number[] }) =>
     rounds.rateAnswer({ id, ...answer }),
   );
@@ -58,6 +62,8 @@ export function EndedRound({
   const handedIn = session.snapshots.get("final") ?? stored ?? page.markdown;
   const sheet = useSheet(handedIn);
   const friendResult = useData(["friend result", id], ({ friend }) => friend.result({ id }));
+  const unrated = useMemo(() => debriefOf(session, grade), [session, grade]);
+  const debrief = withRating(unrated, session, friendResult ?? undefined);
   // Goes above the report while it asks for the friend's feedback. Once the feedback is in, it goes below, since the
   // report then starts with a summary of it.
   const friendOpinion = session.setup.role === "friend" && (
@@ -110,14 +116,29 @@ export function EndedRound({
       )}
       {children}
       {friendResult === null && friendOpinion}
-      <RatedReport
-        session={session}
-        sheet={handedIn}
-        resources={resources}
-        friend={friendResult ?? undefined}
+      <RoundReport
+        discussion={debrief.discussion}
         onRate={(question, made) => rating.mutateAsync({ question, made })}
-        renderLink={(way) => <PracticeLink {...way} />}
-      />
+      >
+        {(rateButton) =>
+          written === undefined ? (
+            <>
+              <FirstPage
+                debrief={debrief}
+                rateButton={rateButton}
+                renderLink={(way) => <PracticeLink {...way} />}
+              />
+              {/* The page shows all of a friend's feedback itself, so the details leave it out. */}
+              <ReportDetails parts={unrated.details} />
+            </>
+          ) : (
+            <>
+              <Summaries debrief={debrief} rateButton={rateButton} />
+              <WrittenReportView {...written} />
+            </>
+          )
+        }
+      </RoundReport>
       {friendResult !== null && friendOpinion}
       {state === "recorded" && <p className="soft">{OUTCOMES[state]}</p>}
     </div>
@@ -138,17 +159,11 @@ function addressOf(place: Place): string {
   switch (place.kind) {
     case "stage":
       return ADDRESS.answerPart(place.system, String(place.number));
-    case "walk-through":
-      return ADDRESS.ourDesign(place.system);
     case "aloud":
       return ADDRESS.aloudDrills(place.system);
-    case "drills":
-      return ADDRESS.skillDrills(place.skill);
     case "lesson":
       return place.heading === undefined
         ? ADDRESS.lesson(place.chapter)
         : ADDRESS.lessonSection(place.chapter, anchorOf(place.heading));
-    case "kata":
-      return ADDRESS.kata(place.slug);
   }
 }

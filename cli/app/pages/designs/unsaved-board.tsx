@@ -1,7 +1,8 @@
-import type { ReactElement, ReactNode } from "react";
+import { type ReactElement, type ReactNode, useMemo } from "react";
 import { useSheet } from "../../whiteboard/state/use-sheet.ts";
 import { WhiteboardView } from "../../whiteboard/whiteboard-view.tsx";
 import { useSystem } from "./use-system.ts";
+import { migrateSheet } from "../../../../graders/worksheets/index.ts";
 
 interface Props {
   readonly slug: string;
@@ -15,7 +16,7 @@ interface Props {
 /** Somebody else's design on the full whiteboard. It is never saved or recorded, so it replaces nothing. */
 export function UnsavedBoard({ slug, text, label, commands }: Props): ReactElement {
   const page = useSystem(slug);
-  const sheet = useSheet(text);
+  const sheet = useSheet(useMemo(() => migrateSheet(text), [text]));
   return (
     <WhiteboardView page={page} sheet={sheet} menu={commands(sheet.text)} opensIn="review">
       <title>{`${page.system.title}: ${label} · kata`}</title>

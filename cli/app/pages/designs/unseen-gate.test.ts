@@ -25,15 +25,13 @@ test("every address of an answer that the plan keeps unseen asks first", async (
   const { workspace, slug, day, recordAnswerSeen } = await plannedWorkspace();
   const { steps } = (await workspace.plan.today()).plan!;
   expect(steps.find((it) => it.slug === slug)).toMatchObject({ kind: "round", day });
-  for (const part of ["", "/2", "/end/mine", "/decisions"]) {
+  for (const part of ["/2", "/end/mine", ""]) {
     renderPage(Routes, workspace, `/designs/${slug}/answer${part}`);
     await screen.findByText(new RegExp(`for a mock interview on day ${day}\\.`));
   }
   expect(recordAnswerSeen).not.toHaveBeenCalled();
 
   fireEvent.click(screen.getByText("Show our answer anyway"));
-  // The last address belongs to a former page, which the deep dives replaced.
-  await screen.findAllByText("Our solution.");
   await expect.poll(() => workspace.plan.unseenSystems()).not.toHaveProperty(slug);
 });
 

@@ -37,7 +37,7 @@ export async function droppedFiles({ items, files }: DataTransfer): Promise<File
   ];
 }
 
-/** Groups the files by member. A share from a group's folder is two files, which must be sent together. */
+/** Groups the files by member. A share in the first format is two files, which must be sent together. */
 function byMember(files: readonly File[]): File[][] {
   const batches = new Map<string, File[]>();
   for (const file of files) {

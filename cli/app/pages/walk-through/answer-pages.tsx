@@ -1,5 +1,4 @@
 import { type ReactElement, Suspense, useEffect } from "react";
-import { MERGED_PAGES } from "../../../ui/walk-through/answer-sections.ts";
 import { ADDRESS } from "../../../workspace/api/addresses.ts";
 import { goToSection } from "../../controls/go-to-section.ts";
 import { NotFound } from "../../controls/not-found.tsx";
@@ -56,7 +55,6 @@ function AnswerPart({ slug, part: address }: Props): ReactElement {
   if (walkThrough !== undefined && entry !== undefined)
     return <ChapterPage {...shared} walkThrough={walkThrough} entry={entry} />;
   if (section !== undefined) return <SectionPage {...shared} section={section} />;
-  if (MERGED_PAGES.includes(part)) return <Forward to={ADDRESS.answerPart(slug, "deep-dives")} />;
   if (part === BOARD.id) return <FullDesignPage {...shared} />;
   if (fault !== undefined) return <BrokenWalkThroughPage {...shared} fault={fault} />;
   // A challenge links to its stage by the stage's ID.

@@ -8,10 +8,10 @@ import {
   type System,
   readSheet,
 } from "../../../../graders/designs/index.ts";
-import { subjectOf } from "../../whiteboard/state/subject-of.ts";
 import type { Highlight, ViewerMarks } from "../../whiteboard/viewer/viewer-props.ts";
 import { culpritsOf } from "./stage-state.ts";
 import { changedSteps } from "./step-changes.ts";
+import { sheetSubject } from "../../../../graders/worksheets/index.ts";
 
 /** Highlights the learner's pick and the correct answers. */
 export function answerMarks(
@@ -39,7 +39,7 @@ export function changeMarks(system: System, before: ShownDesign, design: ShownDe
     if (change.kind === "box-added") boxes.set(change.box, "new");
     if (change.kind === "box-changed") boxes.set(change.box, "changed");
   }
-  const subject = subjectOf(system, readSheet(design.sheet).worksheet);
+  const subject = sheetSubject(system, readSheet(design.sheet).worksheet);
   for (const { step, isNew } of subject ? changedSteps(subject, before.sheet, design.sheet) : [])
     if (!steps.has(step.line)) steps.set(step.line, isNew ? "new" : "changed");
   return { boxes, steps };

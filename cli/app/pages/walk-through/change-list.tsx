@@ -7,9 +7,8 @@ import { stepEdits } from "../../../ui/walk-through/step-edits.ts";
 import type { ChangeGroup } from "../../../ui/worksheet/step-change-lines.ts";
 import { ChangeGroups } from "../../whiteboard/review/change-groups.tsx";
 import { partLines } from "../../whiteboard/review/change-lines.ts";
-import { subjectOf } from "../../whiteboard/state/subject-of.ts";
-import { dialectOf } from "../../whiteboard/text/dialect.ts";
 import type { Answer } from "./use-answer.ts";
+import { sheetSubject } from "../../../../graders/worksheets/index.ts";
 
 interface Props {
   readonly answer: Answer;
@@ -47,9 +46,8 @@ export function ChangeList({ answer, title, before, design, isOpen }: Props): Re
 }
 
 function changeGroups({ page }: Answer, before: string, after: string): ChangeGroup[] {
-  const subject = subjectOf(page.system, readSheet(after).worksheet);
-  if (subject === undefined) return [];
-  const parts = partDifferences(dialectOf(subject.task), before, after);
+  const subject = sheetSubject(page.system, readSheet(after).worksheet);
+  const parts = partDifferences(before, after);
   const isOfNewBox = (name: string): boolean =>
     parts.some((it) => it.kind === "box" && it.box.name === name);
   const lines = partLines(

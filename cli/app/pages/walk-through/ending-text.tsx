@@ -23,11 +23,11 @@ import { ADDRESS } from "../../../workspace/api/addresses.ts";
 import { ButtonLink } from "../../controls/button-link.tsx";
 import { PlanLink } from "../../controls/plan-link.tsx";
 import { useWorkspace } from "../../data/use-workspace.ts";
-import { subjectOf } from "../../whiteboard/state/subject-of.ts";
 import type { TextProps } from "./answer-props.ts";
 import { ChangeList } from "./change-list.tsx";
 import { ENDING } from "./contents.ts";
 import { PageTurn } from "./page-turn.tsx";
+import { sheetSubject } from "../../../../graders/worksheets/index.ts";
 
 const SECOND_CELL = /(?<=^\|[^|\n]*\|)[^|\n]*/gm;
 
@@ -182,8 +182,7 @@ function ourTablesIn(
   { boxes }: ShownDesign,
 ): { store: string; tables: string[] }[] {
   const { worksheet } = readSheet(markdown);
-  const subject = subjectOf(system, worksheet);
-  if (subject === undefined) return [];
+  const subject = sheetSubject(system, worksheet);
   const { blueprint } = calculateSheet(subject, worksheet);
   return boxes.flatMap(({ name: store }) => {
     const tables = storedIn(blueprint, store)

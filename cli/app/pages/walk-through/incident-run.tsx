@@ -1,7 +1,7 @@
 import { type ReactNode, useMemo } from "react";
 import { playSheet, readSheet, type System } from "../../../../graders/designs/index.ts";
 import { IncidentFigure } from "../../../ui/incident/incident-figure.tsx";
-import { subjectOf } from "../../whiteboard/state/subject-of.ts";
+import { sheetSubject } from "../../../../graders/worksheets/index.ts";
 
 interface Props {
   readonly system: System;
@@ -13,7 +13,7 @@ interface Props {
 export function IncidentRun({ system, sheet, incident }: Props): ReactNode {
   const result = useMemo(() => {
     const { worksheet } = readSheet(sheet);
-    const subject = subjectOf(system, worksheet);
+    const subject = sheetSubject(system, worksheet);
     const playing = subject && playSheet(subject, worksheet, { event: incident });
     return playing && "played" in playing ? playing.played[0]?.result : undefined;
   }, [system, sheet, incident]);

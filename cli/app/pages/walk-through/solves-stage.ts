@@ -7,7 +7,7 @@ import {
   type WalkThroughStage,
   type System,
 } from "../../../../graders/designs/index.ts";
-import { subjectOf } from "../../whiteboard/state/subject-of.ts";
+import { sheetSubject } from "../../../../graders/worksheets/index.ts";
 
 /**
  * Whether the learner's own design avoids the stage's problem, and the problems of its failing fixes. It is tested
@@ -33,9 +33,9 @@ function passesUnder(
   const { design } = stage;
   const { worksheet, board } = readSheet(sheet);
   const front = worksheet.front && { ...worksheet.front, set };
-  const subject = subjectOf(system, { ...worksheet, front, rows: new Map() });
+  const subject = sheetSubject(system, { ...worksheet, front, rows: new Map() });
   const [finding] = design.findings;
-  if (subject === undefined || finding === undefined) return false;
+  if (finding === undefined) return false;
   const designs = [design, ...stage.fixes.map((fix) => fix.design)];
   const skipsIncidents = designs.every(({ incident }) => incident === undefined);
   const { isComputed, checks, missedGates } = judgeDesign(subject, worksheet, { skipsIncidents });

@@ -1,5 +1,5 @@
 import { setPacksInUse } from "../../../../graders/model/packs-in-use.ts";
-import { cachedSheet } from "../../../../graders/study/index.ts";
+import { cachedSheet, olderDesignsCounter, ownSheets } from "../../../../graders/study/index.ts";
 import type { CliContext } from "../../../context.ts";
 import type { AppMessage } from "../../../workspace/api/messages.ts";
 import { MOUNTS, type SiteContents } from "../../../workspace/api/site-contents.ts";
@@ -71,6 +71,18 @@ export async function servePage(contents: SiteContents): Promise<void> {
       operation.startsWith("katas.") || ["scaling.run", "scaling.hint"].includes(operation);
     operations.set(operation, isLong ? withStorage(run) : withLock(withStorage(run)));
   }
+  // If this fails, because the browser is offline or full, the next visit or edit tries again.
+  const countOlderDesigns = async (): Promise<void> => {
+    if (ownSheets(WORKSPACE).length === 0) return;
+    await withLock(withStorage(olderDesignsCounter(WORKSPACE)))(undefined, {}).catch(() => {});
+  };
+  await countOlderDesigns();
+  const importZip = operations.get("storage.importZip");
+  operations.set("storage.importZip", async (zip, options) => {
+    const imported = await importZip?.(zip, options);
+    await countOlderDesigns();
+    return imported;
+  });
   const answerer = new CallAnswerer(operations, sendToPage);
   addEventListener("message", ({ data }: MessageEvent<AppMessage>) => answerer.receive(data));
   subscribe((event) => sendToPage({ kind: "event", event }));

@@ -27,7 +27,7 @@ export function browserStorage(store: WorkspaceStore): StorageApi {
       const { files, leftOut } = await readZip(zip);
       const before = currentWork();
       if (before.size > 0) {
-        const bytes = new Uint8Array(await writeZip(before).arrayBuffer());
+        const bytes = new Uint8Array(await (await writeZip(before)).arrayBuffer());
         DISK.write(`${REPLACED}/${new Date().toISOString()}`, newFile(bytes));
       }
       for (const name of DISK.names(WORKSPACE) ?? [])

@@ -3,7 +3,7 @@ import {
   readCheckedFile,
   readCheckedSystem as compareAndRead,
 } from "../../../../graders/designs/authoring/open/checked-system.ts";
-import { type System, unpackSystem } from "../../../../graders/designs/index.ts";
+import type { System } from "../../../../graders/designs/index.ts";
 import { MOUNTS } from "../../../workspace/api/site-contents.ts";
 
 export { readCheckedFile };
@@ -15,5 +15,5 @@ export { readCheckedFile };
 export function readCheckedSystem(file: string): System | undefined {
   const isBuiltIn = file.startsWith(`${MOUNTS.package}/`);
   const checked = isBuiltIn ? readCheckedFile(basename(file, ".json")) : undefined;
-  return checked === undefined ? compareAndRead(file) : unpackSystem(checked);
+  return checked === undefined ? compareAndRead(file) : checked.system;
 }

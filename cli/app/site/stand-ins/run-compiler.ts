@@ -6,6 +6,7 @@ import { KataError } from "../../../../graders/model/kata-error.ts";
 import { compilerOptions } from "../../../../graders/model/type-rules.ts";
 import { startDeadline } from "../../../../graders/katas/grading/run/deadline.ts";
 import type { CompilerEnd } from "../../../../graders/katas/grading/run/run-compiler.ts";
+import { decodeLossy } from "../../../../graders/model/index.ts";
 import type { Project } from "../../pages/katas/editor/compile-project.ts";
 import { ESTIMATED } from "../engine/sandbox.ts";
 
@@ -79,7 +80,7 @@ function withImports(files: readonly string[]): Map<string, string> {
   const texts = new Map<string, string>();
   const add = (file: string): void => {
     if (texts.has(file) || !existsSync(file) || !statSync(file).isFile()) return;
-    const text = readFileSync(file, "utf8").replace(/^\uFEFF/, "");
+    const text = decodeLossy(readFileSync(file));
     texts.set(file, text);
     for (const [, specifier = ""] of text.matchAll(LOCAL_IMPORT)) {
       const path = resolve(dirname(file), specifier);

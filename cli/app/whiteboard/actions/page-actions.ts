@@ -4,14 +4,13 @@ import type { Dispatch } from "../state/use-ui.ts";
 import type { Whiteboard } from "../state/whiteboard.ts";
 import type { Action } from "./action.ts";
 
-type Name = "undo" | "redo" | "fit" | "print" | "toggleRun" | "tidyUp" | "escape";
+type Name = "undo" | "redo" | "fit" | "print" | "tidyUp" | "escape";
 
 /** The actions that apply to the whole page instead of one box. */
 export function pageActions(
-  { sheet, editedSheet, ui, hasBoard, isRunnable }: Whiteboard,
+  { sheet, editedSheet, ui }: Whiteboard,
   dispatch: Dispatch,
 ): Record<Name, Action> {
-  const toggleRun = ui.isRunning ? dispatch.stopRunning : dispatch.startRunning;
   const tidyUp = (): void => editedSheet.edit(tidiedUp);
   return {
     undo: {
@@ -31,11 +30,6 @@ export function pageActions(
     },
     fit: { label: "Show all boxes", icon: "fit", perform: dispatch.fitBoxes },
     print: { label: "Print", perform: () => print() },
-    toggleRun: {
-      label: ui.isRunning ? "Stop" : "Run",
-      shortcuts: [{ mod: true, key: "enter" }],
-      perform: isRunnable && !ui.isRunLocked ? toggleRun : undefined,
-    },
     tidyUp: {
       label: "Tidy up",
       perform: readPositions(editedSheet.text).size > 0 ? tidyUp : undefined,
@@ -43,7 +37,7 @@ export function pageActions(
     escape: {
       label: "Clear the selection",
       shortcuts: [{ key: "escape" }],
-      perform: hasBoard && ui.view === "board" ? dispatch.deselectBox : undefined,
+      perform: ui.view === "board" ? dispatch.deselectBox : undefined,
     },
   };
 }

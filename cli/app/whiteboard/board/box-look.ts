@@ -9,7 +9,6 @@ import type { Tone } from "../../../ui/parts/tone.ts";
 import type { BoxContents } from "../layout/box-size.ts";
 import { countsOf } from "../layout/kinds.ts";
 import type { Whiteboard } from "../state/whiteboard.ts";
-import { dialectOf } from "../text/dialect.ts";
 import { type Gauge, gaugeAt } from "./gauge.ts";
 import { type Mark, markOf } from "./marks.ts";
 
@@ -69,7 +68,7 @@ export function plainBox({ board, subject, ui }: Whiteboard, box: Box): BoxLook 
   return {
     name,
     kind,
-    rows: rowsIn(board, name, dialectOf(subject?.task)).map((row) => ({ name: row })),
+    rows: rowsIn(board, name).map((row) => ({ name: row })),
     isSelected: ui.box === name,
     halo: ui.highlight === name ? "warn" : undefined,
     sizeText: sizeText(box, box),

@@ -47,7 +47,6 @@ export function labelsOn(
     diagram.steps
       .filter((step) => !step.isReply && isSameLink(step, arrow))
       .flatMap((step): StepLabel | [] => {
-        if (subject === undefined) return [];
         const at = diagram.steps.indexOf(step);
         const hasOperation = typedParts(board, subject.task, step)[0]?.operation !== undefined;
         const findings =

@@ -7,7 +7,7 @@ import { useWhiteboard } from "../state/whiteboard.ts";
 export function DataMeaning({ name }: { readonly name: string }): ReactNode {
   const { sheet, subject, ui } = useWhiteboard();
   const [isOpen, setOpen] = useState(false);
-  if (subject === undefined || ui.isRunLocked) return undefined;
+  if (ui.isRunLocked) return undefined;
   const readings = ownNamesIn(subject, readSheet(sheet.text).worksheet);
   const reading = readings.find((own) => own.name === name);
   if (reading === undefined || reading.basis === "none") return undefined;

@@ -135,7 +135,7 @@ function editingGestures(
       const note = board.sketch.notes[index];
       if (note !== undefined) open({ type: "note", index, note });
     },
-    onInsert: (box, arrow) => sheet.edit((text) => withInserted(text, box, arrow, drawing.dialect)),
+    onInsert: (box, arrow) => sheet.edit((text) => withInserted(text, box, arrow)),
     onRowDrop(row, target) {
       const box = findBox(board, target);
       if (target === row.box) return;
@@ -143,7 +143,7 @@ function editingGestures(
       // A cache can hold either the data or a copy, so the card asks which.
       if (box?.capacity.role !== "store" || box.kind === "cache")
         open({ type: "move", row, target });
-      else drawing.edit((text) => moveRow(text, row, box.name, drawing.dialect));
+      else drawing.edit((text) => moveRow(text, row, box.name));
     },
     onDrop(data, at, into) {
       const kind = BOX_KINDS.find((known) => known === data);

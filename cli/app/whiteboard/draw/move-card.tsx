@@ -51,9 +51,7 @@ export function MoveCard({ drawing, row, target }: Props): ReactElement {
         key={name}
         type="button"
         onClick={() => {
-          drawing.edit((text) =>
-            change(newKind ? addBox(text, name, newKind) : text, row, name, drawing.dialect),
-          );
+          drawing.edit((text) => change(newKind ? addBox(text, name, newKind) : text, row, name));
           drawing.select(undefined);
         }}
       >

@@ -8,7 +8,6 @@ import {
   plainArrowsOf,
   readBoard,
   setNote,
-  TYPED,
   writePositions,
 } from "../../../../graders/designs/index.ts";
 import { shortenerSheet } from "../../../../graders/fixtures/round-sheets.ts";
@@ -46,9 +45,7 @@ test("however a box is added, no other box moves and none is crowded", () => {
         }));
       const before = positionsIn(text);
       text =
-        way === "change"
-          ? keepingPlaces(change)(text)
-          : withNewBox(text, { name, kind }, spot, TYPED);
+        way === "change" ? keepingPlaces(change)(text) : withNewBox(text, { name, kind }, spot);
       expect(new Map([...positionsIn(text)].filter(([box]) => box !== name))).toEqual(before);
     }
     const boxes = boxesIn(text);
@@ -75,9 +72,9 @@ const CROSSED = [
 
 test("a box goes into an arrow that has room, and a new worker beside the database", () => {
   const into = { from: "West", to: "East" };
-  const queue = positionsIn(withNewBox(CROSSED, { name: "Q", kind: "queue" }, { into }, TYPED));
+  const queue = positionsIn(withNewBox(CROSSED, { name: "Q", kind: "queue" }, { into }));
   expect(queue.get("Q")?.y).toBe(300);
-  const job = positionsIn(withNewBox(CROSSED, { name: "Job", kind: "worker" }, {}, TYPED));
+  const job = positionsIn(withNewBox(CROSSED, { name: "Job", kind: "worker" }, {}));
   expect(job.get("Job")?.y).toBe(600);
   expect(Math.abs(job.get("Job")!.x - 600)).toBeLessThan(260);
 });

@@ -5,7 +5,6 @@ import {
   type BoxKind,
   cacheReads,
   CAPACITIES,
-  type Dialect,
   findBox,
   insertBox,
   plainArrowsOf,
@@ -33,10 +32,9 @@ export function withNewBox(
   text: string,
   { name, kind }: { readonly name: string; readonly kind: BoxKind },
   { from, at, into }: Spot,
-  dialect: Dialect,
 ): string {
   const added = addBox(text, name, kind);
-  const linked = into ? inserted(added, name, into, dialect) : connected(added, name, kind, from);
+  const linked = into ? inserted(added, name, into) : connected(added, name, kind, from);
   const result = keepingPlaces(() => linked)(text);
   if (at === undefined || into !== undefined) return result;
   const { width, middle } = formOf({ name, kind, rows: [] });
@@ -59,21 +57,21 @@ export function withNewArrow(text: string, arrow: Link): string {
 }
 
 /** Inserts an existing box into an arrow, and moves it near the arrow's ends. */
-export function withInserted(text: string, name: string, arrow: Link, dialect: Dialect): string {
+export function withInserted(text: string, name: string, arrow: Link): string {
   const others = new Map([...positionsIn(text)].filter(([box]) => box !== name));
-  const changed = inserted(text, name, arrow, dialect);
+  const changed = inserted(text, name, arrow);
   return writePositions(changed, layoutOf(readBoard(changed), others));
 }
 
 /** Inserts a box into an arrow, and into the opposite arrow if there is one. */
-function inserted(text: string, name: string, arrow: Link, dialect: Dialect): string {
+function inserted(text: string, name: string, arrow: Link): string {
   const board = readBoard(text);
   const kind = findBox(board, name)?.kind ?? "service";
-  const result = cacheReads(insertBox(text, arrow, name, dialect), arrow, name, dialect);
+  const result = cacheReads(insertBox(text, arrow, name), arrow, name);
   const back = { from: arrow.to, to: arrow.from };
   const isTwoWay =
     hasArrow(board, back) && [arrow, back].every((it) => splitsArrow(board, it, kind));
-  return isTwoWay ? insertBox(result, back, name, dialect) : result;
+  return isTwoWay ? insertBox(result, back, name) : result;
 }
 
 /** The top left corner of a new note: around `at`, or else at the first free position below the box `from`. */

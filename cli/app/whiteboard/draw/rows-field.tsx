@@ -12,7 +12,7 @@ interface Props {
 export function RowsField({ drawing, box }: Props): ReactElement {
   const [typed, setTyped] = useState("");
   const commit = (): void => {
-    drawing.edit((text) => addTypedData(text, box, typed, drawing.dialect));
+    drawing.edit((text) => addTypedData(text, box, typed));
     setTyped("");
   };
   const onKeyDown = (event: KeyboardEvent): void => {

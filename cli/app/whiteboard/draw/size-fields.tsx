@@ -11,7 +11,6 @@ import {
 import { TextInput } from "../../controls/text-field.tsx";
 import { countsOf } from "../layout/kinds.ts";
 import { useWhiteboard, type Whiteboard } from "../state/whiteboard.ts";
-import { dialectOf } from "../text/dialect.ts";
 import { tableOf } from "./row-table.ts";
 
 const COUNTS = [
@@ -99,7 +98,7 @@ export function SizeFields({ box }: { readonly box: Box }): ReactElement {
 /** Suggested partition keys: the columns of the box's tables, plus the keys of the data traced to it. */
 function keysFor(whiteboard: Whiteboard, box: string): string[] {
   const { sheet, board, subject } = whiteboard;
-  const columns = rowsIn(board, box, dialectOf(subject?.task))
+  const columns = rowsIn(board, box)
     .flatMap((name) => tableOf(whiteboard, { box, name })?.columns ?? [])
     .map(({ name }) => name);
   const traced = subject ? partitionKeysFor(subject, readSheet(sheet.text).worksheet, box) : [];

@@ -30,7 +30,7 @@ interface Props {
 export function TableCard({ drawing, row }: Props): ReactElement {
   const whiteboard = useWhiteboard();
   const { sheet, board } = whiteboard;
-  const { edit, dialect, close } = drawing;
+  const { edit, close } = drawing;
   const dispatch = useDispatch();
   // A half-typed table may not parse, so remember its text and position until the worksheet changes elsewhere.
   const [last, setLast] = useState<{ text: string; place: Fence; typed: string }>();
@@ -50,15 +50,15 @@ export function TableCard({ drawing, row }: Props): ReactElement {
   const problemOf = (typed: string): string | undefined => {
     const name = dataName(typed);
     if (name === "") return "A name needs a letter or a digit.";
-    const isTaken = name !== row.name && rowsIn(board, row.box, dialect).includes(name);
+    const isTaken = name !== row.name && rowsIn(board, row.box).includes(name);
     return isTaken ? "This box already has data of this name." : undefined;
   };
   const rename = (typed: string): void => {
-    edit((text) => renameRow(text, row, dataName(typed), dialect));
+    edit((text) => renameRow(text, row, dataName(typed)));
     drawing.open({ type: "table", row: { ...row, name: dataName(typed) } });
   };
   const goOn = (): void => {
-    const rows = rowsIn(board, row.box, dialect).map((name) => ({ ...row, name }));
+    const rows = rowsIn(board, row.box).map((name) => ({ ...row, name }));
     const later = rows.slice(rows.findIndex(({ name }) => name === row.name) + 1);
     const next = table && later.find((other) => tableOf(whiteboard, other) === undefined);
     if (next === undefined) close();
@@ -76,7 +76,7 @@ export function TableCard({ drawing, row }: Props): ReactElement {
         <IconButton
           icon="trash"
           label="Delete this data and its steps"
-          onClick={() => edit((text) => removeRow(text, row, dialect))}
+          onClick={() => edit((text) => removeRow(text, row))}
         />
         <IconButton icon="remove" label="Close" onClick={close} />
       </header>

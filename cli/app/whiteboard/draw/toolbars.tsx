@@ -42,10 +42,10 @@ export function BoxToolbar({ drawing, box }: { drawing: Drawing; box: Box }): Re
 
 export function ArrowToolbar({ drawing, arrow }: { drawing: Drawing; arrow: Link }): ReactElement {
   const { board } = useWhiteboard();
-  const { open, edit, dialect } = drawing;
+  const { open, edit } = drawing;
   const back = { from: arrow.to, to: arrow.from };
   const reverse = (): void => {
-    edit((text) => reverseArrow(text, arrow, dialect));
+    edit((text) => reverseArrow(text, arrow));
     open({ type: "arrow", arrow: back });
   };
   const addBack = (): void => {
@@ -79,7 +79,7 @@ export function ArrowToolbar({ drawing, arrow }: { drawing: Drawing; arrow: Link
       <IconButton
         icon="trash"
         label="Delete this arrow and its steps"
-        onClick={() => edit((text) => removeArrow(text, arrow, dialect))}
+        onClick={() => edit((text) => removeArrow(text, arrow))}
       />
     </Toolbar>
   );

@@ -68,7 +68,7 @@ function arrowEffect({ event, key, isDelete }: KeyPress, drawing: Drawing): Effe
   const { arrow } = card;
   if (key === "f2") return () => open({ type: "label", arrow });
   if (/^\S$/u.test(event.key)) return () => open({ type: "label", arrow, firstKey: event.key });
-  if (isDelete) return () => drawing.edit((text) => removeArrow(text, arrow, drawing.dialect));
+  if (isDelete) return () => drawing.edit((text) => removeArrow(text, arrow));
   return undefined;
 }
 

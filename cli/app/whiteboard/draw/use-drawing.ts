@@ -2,7 +2,6 @@ import { useState } from "react";
 import {
   type BoxKind,
   CAPACITIES,
-  type Dialect,
   findBox,
   freeName,
   type Note,
@@ -15,7 +14,6 @@ import { skipBlankEstimates } from "../scope/skip-blank-estimates.ts";
 import type { EditorFocus } from "../state/editor-focus.ts";
 import { useDispatch } from "../state/use-ui.ts";
 import { useWhiteboard, type Whiteboard } from "../state/whiteboard.ts";
-import { dialectOf } from "../text/dialect.ts";
 import {
   hasArrow,
   isDeadEnd,
@@ -43,7 +41,6 @@ export interface Drawing {
   readonly close: () => void;
   /** Where the next new box goes: into the selected arrow, or after a box. */
   readonly spot: Spot;
-  readonly dialect: Dialect;
   /** The current name of the most recently added box. */
   readonly newest: string | undefined;
   /** Applies an edit as one undo step, and keeps all boxes in place. */
@@ -73,7 +70,6 @@ export function useDrawing(hasEditor: boolean): Drawing {
   // The ID of the box that will call the next new box. After a store or a provider is added, it is their caller.
   const [callerId, setCallerId] = useState<string>();
   const [newestId, setNewestId] = useState<string>();
-  const dialect = dialectOf(subject?.task);
   if (opened && !isCurrent(opened, whiteboard)) setOpened(undefined);
   // Treat the arrow that is open in the editor as an arrow card, so that the arrow shortcuts work on it.
   const { focus } = ui.editor ?? {};
@@ -97,7 +93,6 @@ export function useDrawing(hasEditor: boolean): Drawing {
       card?.type === "arrow" && !card.isNew
         ? { into: card.arrow }
         : { from: caller?.name ?? ui.box ?? only?.name },
-    dialect,
     newest: board.boxes.find(({ name }) => sheet.boxIds.get(name) === newestId)?.name,
     edit,
     select(box) {
@@ -109,10 +104,10 @@ export function useDrawing(hasEditor: boolean): Drawing {
     },
     addBox(wanted, kind, spot, isNamed) {
       const name = freeName(sheet.text, wanted);
-      const isFirst = subject !== undefined && board.boxes.every((box) => box.kind === "client");
+      const isFirst = board.boxes.every((box) => box.kind === "client");
       sheet.edit((text) => {
         const begun = isFirst ? skipBlankEstimates(text, subject.system) : text;
-        return withNewBox(begun, { name, kind }, spot, dialect);
+        return withNewBox(begun, { name, kind }, spot);
       });
       setNewestId(sheet.latestBoxIds().get(name));
       arriveAt(name, kind, spot.from ?? spot.into?.from);
@@ -155,9 +150,8 @@ function editorFocusFor(card: Card): EditorFocus | undefined {
 }
 
 /** Whether the card's box, arrow or row still exists. An edit or an undo may have removed it. */
-function isCurrent(card: Card, { board, subject, ui }: Whiteboard): boolean {
+function isCurrent(card: Card, { board, ui }: Whiteboard): boolean {
   if ("arrow" in card) return hasArrow(board, card.arrow);
-  if ("row" in card)
-    return rowsIn(board, card.row.box, dialectOf(subject?.task)).includes(card.row.name);
+  if ("row" in card) return rowsIn(board, card.row.box).includes(card.row.name);
   return ui.box !== undefined || !["name", "rows", "details"].includes(card.type);
 }

@@ -24,10 +24,9 @@ import { useEditor } from "./use-editor.ts";
 /** An arrow's actions. Every arrow offers the same actions, and an action that does not apply explains why. */
 export function ArrowPane({ focus }: { readonly focus: ArrowFocus }): ReactElement {
   const { board } = useWhiteboard();
-  const { diagram, show, edit, placeOf } = useEditor();
+  const { diagram, show, edit } = useEditor();
   const { from, to, action } = focus;
   const arrow = { from, to };
-  const { dialect } = placeOf(0);
   const open = (next: ArrowFocus["action"]): void => show({ ...focus, action: next });
   const isOwn = (step: (typeof diagram.steps)[number]): boolean =>
     !step.isReply && isSameLink(step, arrow);
@@ -40,11 +39,11 @@ export function ArrowPane({ focus }: { readonly focus: ArrowFocus }): ReactEleme
   const addStep = (): void =>
     show({ kind: "new", from, to, count: after >= 0 ? after + 1 : undefined });
   const reverse = (): void => {
-    edit((text) => reverseArrow(text, arrow, dialect));
+    edit((text) => reverseArrow(text, arrow));
     show({ kind: "arrow", from: to, to: from });
   };
   const remove = (): void => {
-    edit((text) => removeArrow(text, arrow, dialect));
+    edit((text) => removeArrow(text, arrow));
     show({ kind: "request" });
   };
   return (
@@ -117,7 +116,7 @@ interface ActionProps {
 
 function ArrowAction({ focus, first, onClose }: ActionProps): ReactNode {
   const { board } = useWhiteboard();
-  const { diagram, show, edit, placeOf } = useEditor();
+  const { diagram, show, edit } = useEditor();
   const { from, to, action } = focus;
   const arrow = { from, to };
   if (action === "cache") return <CacheAction focus={focus} onClose={onClose} />;
@@ -148,7 +147,7 @@ function ArrowAction({ focus, first, onClose }: ActionProps): ReactNode {
           newKinds={target ? [target.kind] : []}
           near={from}
           onPick={(name, text) => {
-            edit(() => pointArrow(text, arrow, name, placeOf(0).dialect));
+            edit(() => pointArrow(text, arrow, name));
             show({ kind: "arrow", from, to: name });
           }}
         />
@@ -184,12 +183,12 @@ function ArrowAction({ focus, first, onClose }: ActionProps): ReactNode {
 /** Asks which table to cache and in which box, adds the cache, and then opens the TTL picker. */
 function CacheAction({ focus, onClose }: Omit<ActionProps, "first">): ReactElement {
   const { sheet, board } = useWhiteboard();
-  const { diagram, show, edit, placeOf } = useEditor();
+  const { diagram, show, edit } = useEditor();
   const tables = tablesReadAlong(sheet.text, focus);
   const [table, setTable] = useState(tables.length === 1 ? tables[0] : undefined);
   const put = (cache: string, text: string): void => {
     if (table === undefined) return;
-    const changed = putCache(text, focus, { table, cache }, placeOf(0).dialect);
+    const changed = putCache(text, focus, { table, cache });
     edit(() => changed);
     for (const { id, steps } of [diagramNow(changed, diagram), ...readBoard(changed).diagrams]) {
       const index = steps.findLastIndex((it) => it.to === cache && it.text === `write ${table}`);

@@ -41,16 +41,13 @@ interface Props {
 export function BoxActionForm({ box, focus: { action, table }, onOpen }: Props): ReactNode {
   const whiteboard = useWhiteboard();
   const { board, sheet } = whiteboard;
-  const { diagram: listed, edit, show, placeOf } = useEditor();
+  const { diagram: listed, edit, show } = useEditor();
   const { name } = box;
-  const { dialect } = placeOf(0);
   const onClose = (): void => onOpen();
   const addTable = (typed: string): string | void => {
     if (dataName(typed) === "") return "A name needs a letter or a digit.";
-    const changed = addTypedData(sheet.text, name, typed, dialect);
-    const added = rowsIn(readBoard(changed), name, dialect).slice(
-      rowsIn(board, name, dialect).length,
-    );
+    const changed = addTypedData(sheet.text, name, typed);
+    const added = rowsIn(readBoard(changed), name).slice(rowsIn(board, name).length);
     edit(() => changed);
     // Only a durable store needs columns.
     const needsColumns =
@@ -125,7 +122,7 @@ export function BoxActionForm({ box, focus: { action, table }, onOpen }: Props):
           newKinds={["sql", "kv", "cache", "object", "search", "warehouse"]}
           near={name}
           onPick={(to, text) => {
-            edit(() => moveRow(text, { box: name, name: table }, to, dialect));
+            edit(() => moveRow(text, { box: name, name: table }, to));
             onClose();
           }}
         />

@@ -15,7 +15,7 @@ import { useEditor } from "./use-editor.ts";
 /** A box's tables, arrows and actions. The actions depend only on its kind. */
 export function BoxPane({ box, focus }: { box: Box; focus: BoxFocus }): ReactElement {
   const { board, ui } = useWhiteboard();
-  const { show, edit, placeOf } = useEditor();
+  const { show, edit } = useEditor();
   const dispatch = useDispatch();
   const { name, kind } = box;
   const { role } = box.capacity;
@@ -24,7 +24,7 @@ export function BoxPane({ box, focus }: { box: Box; focus: BoxFocus }): ReactEle
     edit((text) => removeBox(text, name));
     show({ kind: "request" });
   };
-  const tables = rowsIn(board, name, placeOf(0).dialect);
+  const tables = rowsIn(board, name);
   const arrows = plainArrowsOf(board).filter(
     ({ from, to }) => from !== to && [from, to].includes(name),
   );

@@ -6,7 +6,6 @@ import { isSameLink } from "../layout/link.ts";
 import type { EditorFocus } from "../state/editor-focus.ts";
 import type { Whiteboard } from "../state/whiteboard.ts";
 import { listSteps } from "../steps/listed-steps.ts";
-import { dialectOf } from "../text/dialect.ts";
 
 /** The board while the editor is open: the listed request's steps by number, the selection, and what is new. */
 export function editorLooks(
@@ -15,9 +14,9 @@ export function editorLooks(
   diagram: Diagram,
   focus: EditorFocus,
 ): { boxes: BoxLook[]; arrows: ArrowLook[] } {
-  const { board, subject, sheet } = whiteboard;
+  const { board, sheet } = whiteboard;
   const isNewJob = focus.kind === "new" && focus.startsJob === true;
-  const steps = isNewJob ? [] : listSteps(board, diagram, dialectOf(subject?.task), []);
+  const steps = isNewJob ? [] : listSteps(board, diagram, []);
   const step = focus.kind === "step" ? diagram.steps[focus.index] : undefined;
   const selected = focus.kind === "arrow" ? focus : step;
   const oldArrows = plainArrowsOf(before.board);

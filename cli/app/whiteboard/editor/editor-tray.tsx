@@ -7,7 +7,6 @@ import { useDispatch } from "../state/use-ui.ts";
 import { useWhiteboard, type Whiteboard } from "../state/whiteboard.ts";
 import { callerKey } from "../steps/listed-steps.ts";
 import type { StepMark } from "../steps/step-list.tsx";
-import { dialectOf } from "../text/dialect.ts";
 import { ArrowPane } from "./arrow-pane.tsx";
 import { BoxPane } from "./box-pane.tsx";
 import { submitEntries } from "./choices.tsx";
@@ -31,11 +30,10 @@ export function EditorTray({ before, diagram, focus, marks }: Props): ReactEleme
   const dispatch = useDispatch();
   const beforeClose = useRef<() => boolean>(undefined);
   const tray = useRef<HTMLDivElement>(null);
-  if (subject === undefined) return undefined;
   const edit: Editor["edit"] = (change) => sheet.edit(keepingPlaces(change));
   const editor: Editor = {
     diagram,
-    placeOf: (at) => ({ text: sheet.text, subject, dialect: dialectOf(subject.task), diagram, at }),
+    placeOf: (at) => ({ text: sheet.text, subject, diagram, at }),
     show: (next, id = diagram.id) => dispatch.openEditor(next, id),
     edit,
     store({ result }) {

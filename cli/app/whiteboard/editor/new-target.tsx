@@ -23,7 +23,7 @@ interface Props {
 /** Adds a table or a box, so that a new step can use it. */
 export function NewTarget({ near, box: given, onClose }: Props): ReactElement {
   const { board } = useWhiteboard();
-  const { edit, placeOf } = useEditor();
+  const { edit } = useEditor();
   const [name, setName] = useState(given);
   const holder = findBox(board, name);
   const holders = board.boxes.filter(
@@ -31,7 +31,7 @@ export function NewTarget({ near, box: given, onClose }: Props): ReactElement {
   );
   const addTable = (typed: string): string | undefined => {
     if (holder === undefined || dataName(typed) === "") return "A name needs a letter or a digit.";
-    edit((text) => addTypedData(text, holder.name, typed, placeOf(0).dialect));
+    edit((text) => addTypedData(text, holder.name, typed));
     onClose();
     return undefined;
   };

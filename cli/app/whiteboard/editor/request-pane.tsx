@@ -98,7 +98,7 @@ function JobLine({ job }: { readonly job: Diagram }): ReactElement {
   const [first] = job.steps;
   const every = first && lineOf(placeOf(first)).timing.get("every");
   const remove = (): void => {
-    edit((text) => keepDrawing(text, removeJob(text, job), placeOf(0).dialect));
+    edit((text) => keepDrawing(text, removeJob(text, job)));
     show({ kind: "request" }, "");
   };
   return (

@@ -57,7 +57,7 @@ export function StepPane({ step, focus }: { step: BoardStep; focus: StepFocus })
     event.preventDefault();
     setSlot({ kind: "more", part: slot?.part ?? 0, filter: key });
   };
-  const number = listSteps(board, diagram, place.dialect, [])[focus.index]?.number;
+  const number = listSteps(board, diagram, [])[focus.index]?.number;
   const isInServer = findBox(board, step.from)?.capacity.role === "logic";
   const caller = (
     <span className="editor-caller">

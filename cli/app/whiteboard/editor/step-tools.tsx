@@ -21,18 +21,18 @@ interface Props {
 /** The buttons that add a step after this one, move it and delete it. */
 export function StepTools({ place }: Pick<Props, "place">): ReactElement {
   const { edit, show } = useEditor();
-  const { diagram, dialect, at: step } = place;
+  const { diagram, at: step } = place;
   const index = diagram.steps.indexOf(step);
   const mover = (goal: number): (() => void) | undefined => {
     const upper = Math.min(index, goal);
-    if (!canSwap(diagram, upper, dialect)) return undefined;
+    if (!canSwap(diagram, upper)) return undefined;
     return () => {
-      edit((text) => swapSteps(text, diagram, upper, dialect));
+      edit((text) => swapSteps(text, diagram, upper));
       show({ kind: "step", index: goal });
     };
   };
   const remove = (): void => {
-    edit((text) => removeTraced(text, diagram, step, dialect));
+    edit((text) => removeTraced(text, diagram, step));
     show({ kind: "request" });
   };
   return (

@@ -35,7 +35,7 @@ const KEYS: Readonly<Record<KeyKind, string>> = {
 export function TableForm({ row, onOpen }: Props): ReactElement {
   const whiteboard = useWhiteboard();
   const { text } = whiteboard.sheet;
-  const { edit, placeOf } = useEditor();
+  const { edit } = useEditor();
   const [clicked, setSelected] = useState<readonly string[]>([]);
   const table = tableOf(whiteboard, row);
   const name = table?.name ?? row.name;
@@ -56,7 +56,7 @@ export function TableForm({ row, onOpen }: Props): ReactElement {
     edit(() => withoutStaleAnswers(text, changed));
   };
   const remove = (): void => {
-    edit((sheet) => removeRow(sheet, row, placeOf(0).dialect));
+    edit((sheet) => removeRow(sheet, row));
     onOpen();
   };
   return (

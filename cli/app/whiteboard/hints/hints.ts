@@ -17,8 +17,7 @@ export function hintsFor(
   }
   const traces = agenda.flatMap(({ items }) => items).filter((item) => item.kind === "trace");
   const trace = traces.find(({ request }) => request === ui.diagram) ?? traces[0];
-  if (trace === undefined || subject === undefined)
-    return ["Your requests are traced. Open Review to see what breaks."];
+  if (trace === undefined) return ["Your requests are traced. Open Review to see what breaks."];
   return [
     `Walk through “${subject.task.requests[trace.request]?.label}”. Which box gets it, what must that box find out, and what must be remembered?`,
     trace.lack,

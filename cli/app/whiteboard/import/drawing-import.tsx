@@ -2,7 +2,6 @@ import { createContext, type ReactElement, type ReactNode, Suspense, use, useSta
 import { onFirstUse } from "../../controls/on-first-use.ts";
 import { useFileDrop } from "../../controls/use-file-drop.ts";
 import { useWindowEvent } from "../../controls/use-window-event.ts";
-import { useWhiteboard } from "../state/whiteboard.ts";
 import { DROPPED_ON_BOARD, isWorksheetFile } from "./board-drops.ts";
 import { type DrawingInput, pastedInput } from "./drawing-input.ts";
 
@@ -24,12 +23,11 @@ export function DrawingImport(props: Props): ReactNode {
 }
 
 function Importer({ opensWorksheets = false, children }: Props): ReactElement {
-  const { hasBoard } = useWhiteboard();
   const [open, setOpen] = useState<{ input: DrawingInput; key: number }>();
   const take = (input: DrawingInput): void =>
     setOpen((old) => ({ input, key: (old?.key ?? 0) + 1 }));
   const isReady = (): boolean =>
-    hasBoard && (open !== undefined || document.querySelector("dialog[open]") === null);
+    open !== undefined || document.querySelector("dialog[open]") === null;
   useWindowEvent("paste", (event) => {
     const input = pastedInput(event.clipboardData);
     if (!isReady() || input === undefined || document.activeElement?.matches(TEXT_FIELD)) return;

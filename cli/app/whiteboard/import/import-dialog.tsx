@@ -1,4 +1,5 @@
 import { type ReactNode, useEffect, useEffectEvent, useState } from "react";
+import { decodeLossy, encodingErrorOf } from "../../../../graders/model/index.ts";
 import {
   importDrawing,
   type ImportedDrawing,
@@ -11,14 +12,14 @@ import { Dialog } from "../../controls/dialog.tsx";
 import { skipBlankEstimates } from "../scope/skip-blank-estimates.ts";
 import { useDispatch } from "../state/use-ui.ts";
 import { useWhiteboard } from "../state/whiteboard.ts";
-import { textOfFile } from "./board-drops.ts";
+import { bytesOfFile } from "./board-drops.ts";
 import type { DrawingInput } from "./drawing-input.ts";
 import { ImportForm } from "./import-form.tsx";
 import { ImportPreview } from "./import-preview.tsx";
 import { type FileRefusal, REFUSALS } from "./import-words.ts";
 import { withDrawing } from "./with-drawing.ts";
 
-type Reading = ImportedDrawing | Refusal | FileRefusal;
+type Reading = ImportedDrawing | Refusal | FileRefusal | { readonly reason: string };
 
 interface Props {
   readonly input: DrawingInput;
@@ -32,7 +33,7 @@ export function ImportDialog({ input, onInput, onClose }: Props): ReactNode {
   const dispatch = useDispatch();
   const [reading, setReading] = useState<Reading>();
   const add = (plan: ImportPlan): void => {
-    const isFirst = subject !== undefined && board.boxes.every(({ kind }) => kind === "client");
+    const isFirst = board.boxes.every(({ kind }) => kind === "client");
     sheet.edit((text) =>
       withDrawing(isFirst ? skipBlankEstimates(text, subject.system) : text, plan),
     );
@@ -58,9 +59,10 @@ export function ImportDialog({ input, onInput, onClose }: Props): ReactNode {
         <ImportPreview drawing={reading} onAdd={add} onCancel={onClose} />
       </Dialog>
     );
+  const reason = reading && ("reason" in reading ? reading.reason : REFUSALS[reading.refused]);
   return (
     <Dialog title={reading ? "Nothing was added" : "Import a drawing"} onClose={onClose}>
-      <ImportForm reason={reading && REFUSALS[reading.refused]} onInput={onInput} />
+      <ImportForm reason={reason} onInput={onInput} />
     </Dialog>
   );
 }
@@ -71,11 +73,16 @@ async function read(input: Exclude<DrawingInput, { type: "nothing" }>): Promise<
   if (second !== undefined) return { refused: "several-files" };
   try {
     if (file === undefined) return { refused: "unreadable-file" };
-    const text = await textOfFile(file);
+    const bytes = await bytesOfFile(file);
+    const text = bytes && decodeLossy(bytes);
     const reading = text === undefined ? ({ refused: "too-large" } as const) : importDrawing(text);
     // An image exported by Excalidraw or draw.io keeps the importer's result, which is more specific than "image".
     const isImage = file.type.startsWith("image/") && !/excalidraw|mxfile/.test(text ?? "");
-    return isImage ? { refused: "image" } : reading;
+    if (isImage) return { refused: "image" };
+    // A refusal that names the file's format helps more than one that names its encoding.
+    const isText = "boxes" in reading || reading.refused === "no-boxes";
+    const error = bytes && isText ? encodingErrorOf(bytes) : undefined;
+    return error ? { reason: `${file.name} cannot be read: ${error.message}.` } : reading;
   } catch (error) {
     // Reading fails for a folder, or for a file that has been moved.
     if (error instanceof DOMException) return { refused: "unreadable-file" };

@@ -1,10 +1,4 @@
-import {
-  type Board,
-  type Box,
-  type Dialect,
-  plainArrowsOf,
-  rowsIn,
-} from "../../../../graders/designs/index.ts";
+import { type Board, type Box, plainArrowsOf, rowsIn } from "../../../../graders/designs/index.ts";
 import { type BoxContents, formOf } from "./box-size.ts";
 import { KINDS } from "./kinds.ts";
 import type { Graph } from "./lay-out.ts";
@@ -24,11 +18,11 @@ export function arrowsOf(board: Board): Arrow[] {
   });
 }
 
-export function contentsOf(board: Board, dialect: Dialect): BoxContents[] {
+export function contentsOf(board: Board): BoxContents[] {
   return board.boxes.map(({ name, kind }) => ({
     name,
     kind,
-    rows: rowsIn(board, name, dialect).map((row) => ({ name: row })),
+    rows: rowsIn(board, name).map((row) => ({ name: row })),
   }));
 }
 

@@ -1,14 +1,12 @@
 import {
   type Board,
   type BoxKind,
-  type Dialect,
   freeName,
   plainArrowsOf,
   type Point,
   type Positions,
   readBoard,
   readPositions,
-  TYPED,
   writePositions,
 } from "../../../../graders/designs/index.ts";
 import { contains, grown, overlaps } from "./area.ts";
@@ -30,21 +28,21 @@ const SNAP = 10;
  * The positions of all boxes. Saved positions are kept, except that crowded boxes are pushed apart, and other boxes
  * get a free place. A worksheet without saved positions gets an automatic layout.
  */
-export function layoutOf(board: Board, pinned: Positions, dialect: Dialect = TYPED): Positions {
+export function layoutOf(board: Board, pinned: Positions): Positions {
   const isTidy = !board.boxes.some(({ name }) => pinned.has(name));
   const known = isTidy ? tidyLayout(tidyInputOf(board)) : pinned;
-  const places = new Map(pushApart(standingOf(board, known, dialect).boxes));
+  const places = new Map(pushApart(standingOf(board, known).boxes));
   const arrows = plainArrowsOf(board);
   const isLinked = ({ name }: { name: string }): boolean =>
     arrows.some(({ from, to }) =>
       from === name ? places.has(to) : to === name && places.has(from),
     );
   // Place the remaining boxes, starting with those that are connected to a box that is already placed.
-  for (const contents = contentsOf(board, dialect); ;) {
+  for (const contents = contentsOf(board); ;) {
     const waiting = contents.filter(({ name }) => !places.has(name));
     const box = waiting.find(isLinked) ?? waiting[0];
     if (box === undefined) return places;
-    places.set(box.name, freePlace(box, standingOf(board, places, dialect)));
+    places.set(box.name, freePlace(box, standingOf(board, places)));
   }
 }
 
@@ -109,12 +107,12 @@ export function positionsIn(text: string): Positions {
 /** A worksheet's boxes, with the positions and sizes that they have on the board. */
 export function boxesIn(text: string): PlacedBox[] {
   const positions = positionsIn(text);
-  return contentsOf(readBoard(text), TYPED).map((box) => boxAt(box, positions.get(box.name)));
+  return contentsOf(readBoard(text)).map((box) => boxAt(box, positions.get(box.name)));
 }
 
 /** The board's notes and arrows, with only the boxes in `places`, in that map's order. */
-function standingOf(board: Board, places: Positions, dialect: Dialect = TYPED): Standing {
-  const contents = new Map(contentsOf(board, dialect).map((box) => [box.name, box]));
+function standingOf(board: Board, places: Positions): Standing {
+  const contents = new Map(contentsOf(board).map((box) => [box.name, box]));
   const boxes = [...places].flatMap(([name, place]) => {
     const box = contents.get(name);
     return box === undefined ? [] : { ...boxAt(box, place), kind: box.kind };

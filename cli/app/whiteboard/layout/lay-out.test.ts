@@ -9,7 +9,6 @@ import { addBox } from "../../../../graders/designs/sheet/edit/edit-boxes.ts";
 import { readPositions, writePositions } from "../../../../graders/designs/sheet/edit/positions.ts";
 import { readBoard } from "../../../../graders/designs/sheet/edit/read-board.ts";
 import { editSketch } from "../../../../graders/designs/sheet/edit/sketch.ts";
-import { TYPED } from "../../../../graders/designs/sheet/edit/dialect.ts";
 import { grown, overlaps as covers } from "./area.ts";
 import { contentsOf } from "./board-links.ts";
 import { CROWDED } from "./push-apart.ts";
@@ -97,7 +96,7 @@ const shown = (text: string): Positions => layoutOf(readBoard(text), readPositio
 
 function isCrowded(text: string): boolean {
   const positions = shown(text);
-  const boxes = contentsOf(readBoard(text), TYPED).map((it) => boxAt(it, positions.get(it.name)));
+  const boxes = contentsOf(readBoard(text)).map((it) => boxAt(it, positions.get(it.name)));
   return boxes.some((a, at) => boxes.slice(at + 1).some((b) => covers(grown(a, CROWDED), b)));
 }
 

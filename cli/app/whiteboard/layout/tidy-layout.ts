@@ -3,7 +3,6 @@ import {
   memoized,
   plainArrowsOf,
   type Positions,
-  TYPED,
 } from "../../../../graders/designs/index.ts";
 import { countCrossings } from "./arrows/crossings.ts";
 import type { Size } from "./area.ts";
@@ -34,7 +33,7 @@ const MAX_LAYOUTS = 50;
 
 /** The input of `tidyLayout` for a board, as JSON so that it can be a cache key. */
 export function tidyInputOf(board: Board): string {
-  const contents = contentsOf(board, TYPED);
+  const contents = contentsOf(board);
   return JSON.stringify([graphOf(board, contents), contents, plainArrowsOf(board)]);
 }
 

@@ -13,9 +13,10 @@ interface Props {
 }
 
 export function FirstPage({ debrief, rateButton, renderLink }: Props): ReactElement {
-  const { headline, design, conversation, opinions, computed, notJudged } = debrief;
-  const unanswered = debrief.otherUnanswered ?? debrief.unanswered;
-  const { reasons, ownFindings, workOn, verdict, basics = [], challenges = [] } = debrief;
+  const { headline, computed, notJudged } = debrief;
+  const { otherUnanswered: unanswered } = debrief;
+  const { reasons, ownFindings, workOn, basics = [], challenges = [] } = debrief;
+  const results = [...basics, ...challenges];
   return (
     <>
       <p className="headline">{headline}</p>
@@ -43,22 +44,12 @@ export function FirstPage({ debrief, rateButton, renderLink }: Props): ReactElem
           </dl>
         </section>
       )}
-      <div className="summaries">
-        <SummaryTile summary={verdict ? { ...design, firstCount: undefined } : design} />
-        <SummaryTile
-          summary={verdict ? { title: conversation.title, text: conversation.text } : conversation}
-        >
-          {rateButton}
-        </SummaryTile>
-        {opinions.map((opinion) => (
-          <SummaryTile key={opinion.title} summary={opinion} />
-        ))}
-      </div>
-      {verdict && (
+      <Summaries debrief={debrief} rateButton={rateButton} />
+      {results.length > 0 && (
         <section>
           <h2>Challenges</h2>
           <dl className="computed">
-            {[...basics, ...challenges].map(({ id, title, finding, ...result }) => (
+            {results.map(({ id, title, finding, ...result }) => (
               <div key={id} data-tone={resultLook(result).tone}>
                 <dt>{resultLook(result).label}</dt>
                 <dd>
@@ -77,12 +68,11 @@ export function FirstPage({ debrief, rateButton, renderLink }: Props): ReactElem
           <section>
             <h2>What kata computed</h2>
             <dl className="computed">
-              {computed.map(({ tone, title, items, finding }) => (
+              {computed.map(({ tone, title, items }) => (
                 <div key={title} data-tone={tone}>
                   <dt>{title}</dt>
                   <dd>
                     <Items items={items} />
-                    {finding !== undefined && <p>{withCode(finding)}</p>}
                   </dd>
                 </div>
               ))}
@@ -104,8 +94,26 @@ export function FirstPage({ debrief, rateButton, renderLink }: Props): ReactElem
   );
 }
 
+/** The points, the conversation, and the opinions of others. */
+export function Summaries({
+  debrief: { design, conversation, opinions },
+  rateButton,
+}: Props): ReactElement {
+  return (
+    <div className="summaries">
+      <SummaryTile summary={design} />
+      <SummaryTile summary={{ title: conversation.title, text: conversation.text }}>
+        {rateButton}
+      </SummaryTile>
+      {opinions.map((opinion) => (
+        <SummaryTile key={opinion.title} summary={opinion} />
+      ))}
+    </div>
+  );
+}
+
 function SummaryTile({
-  summary: { title, figure, firstCount, text },
+  summary: { title, figure, text },
   children,
 }: {
   readonly summary: Summary;
@@ -121,11 +129,6 @@ function SummaryTile({
           </p>
           <div className="share" aria-hidden="true">
             <i style={{ width: `${(100 * figure.count) / figure.of}%` }} />
-            <i
-              style={{
-                width: `${(100 * Math.min(firstCount ?? Infinity, figure.count)) / figure.of}%`,
-              }}
-            />
           </div>
         </>
       )}

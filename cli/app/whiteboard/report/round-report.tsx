@@ -1,54 +1,20 @@
-import { type ReactElement, type ReactNode, useMemo, useRef, useState } from "react";
+import { type ReactElement, type ReactNode, useRef, useState } from "react";
 import { flushSync } from "react-dom";
-import type { FriendResult, Session } from "../../../../graders/rounds/index.ts";
-import {
-  type Debrief,
-  debriefOf,
-  type Resources,
-  type Way,
-  withRating,
-} from "../../../../graders/study/index.ts";
+import type { Debrief } from "../../../../graders/study/index.ts";
 import { Button } from "../../../ui/parts/button.tsx";
-import { FirstPage } from "./first-page.tsx";
 import { RateAnswers, type SaveRating } from "./rate-answers.tsx";
-import { ReportDetails } from "./report-details.tsx";
 
 interface Props {
-  readonly session: Session;
-  readonly sheet: string;
+  readonly discussion: Debrief["discussion"];
   readonly onRate: SaveRating;
-  /** `resources` and `renderLink` are omitted on a page without a workspace. */
-  readonly resources?: Resources;
-  readonly renderLink?: (way: Way) => ReactNode;
+  /** Renders the report, with the button that opens the self-rating of the user's answers. */
+  readonly children: (rateButton: ReactNode) => ReactNode;
 }
 
-/** The report of an interview without a rating from an assistant or a friend. */
-export function RoundReport(props: Props): ReactElement {
-  return <Report {...props} debrief={useDebrief(props)} />;
-}
-
-/** The report with an assistant's or a friend's opinion, once there is one. */
-export function RatedReport(
-  props: Props & { readonly friend: FriendResult | undefined },
-): ReactElement {
-  const judged = useDebrief(props);
-  // The page shows all of a friend's feedback itself, so the details leave it out.
-  const debrief = { ...withRating(judged, props.session, props.friend), details: judged.details };
-  return <Report {...props} debrief={debrief} />;
-}
-
-function useDebrief({ session, sheet, resources }: Props): Debrief {
-  return useMemo(() => debriefOf(session, sheet, resources), [session, sheet, resources]);
-}
-
-function Report({
-  debrief,
-  onRate,
-  renderLink,
-}: Props & { readonly debrief: Debrief }): ReactElement {
+/** Shows an interview's report, or in its place the form in which the user rates their answers. */
+export function RoundReport({ discussion, onRate, children }: Props): ReactElement {
   const [isRating, setRating] = useState(false);
   const button = useRef<HTMLButtonElement>(null);
-  const { discussion, details } = debrief;
   const unrated = discussion.filter(({ made }) => made === undefined).length;
   const close = (): void => {
     flushSync(() => setRating(false));
@@ -68,10 +34,7 @@ function Report({
       {isRating ? (
         <RateAnswers questions={discussion} onRate={onRate} onClose={close} />
       ) : (
-        <>
-          <FirstPage debrief={debrief} rateButton={rateButton} renderLink={renderLink} />
-          <ReportDetails parts={details} />
-        </>
+        children(rateButton)
       )}
     </div>
   );

@@ -169,7 +169,7 @@ function ChangeToMake({ item, change, groups }: ChangeProps): ReactNode {
 
 /** Advice on how to resolve an item, specific to this design where possible. */
 function adviceOn({ subject, run }: Whiteboard, item: OpenItem): string {
-  if (subject === undefined || run?.calculation === undefined) return "";
+  if (run?.calculation === undefined) return "";
   if (item.kind === "trace") return stepIdea(subject.task, item.request, item.step);
   const finding = item.failure?.finding;
   const remedy = finding && remedyFor(subject, run.calculation, finding);

@@ -10,12 +10,11 @@ import {
   requestLines,
 } from "../../../ui/worksheet/step-change-lines.ts";
 import { firstFieldOf } from "../state/graded-parts.ts";
-import { dialectOf } from "../text/dialect.ts";
 import { isOfNewTable, partText } from "./part-words.ts";
 
 /** The changes between two worksheets, in the editor's terms. A changed step lists only what changed. */
 export function changeLines(subject: Subject, before: string, after: string): ChangeGroup[] {
-  const parts = partDifferences(dialectOf(subject.task), before, after);
+  const parts = partDifferences(before, after);
   const lines = [...partLines(parts), ...apiLines(before, after)];
   return [...(lines.length > 0 ? [{ lines }] : []), ...requestLines(subject, before, after)];
 }

@@ -47,8 +47,7 @@ export function TickedQuestion({ id }: { readonly id: string }): ReactElement {
     isGiven: given.includes(letter),
     change: (sheet) => tickAnswer(sheet, id, letter),
   });
-  const { options = [] } =
-    subject?.task.questions[id] ?? subject?.task.retiredQuestions?.[id] ?? {};
+  const { options = [] } = subject?.task.questions[id] ?? subject?.task.followUpQuestions[id] ?? {};
   const answers = options.map(({ text }, at) => answerOf(text, LETTERS.charAt(at)));
   return (
     <ChoiceList answers={[...answers, answerOf(SOMETHING_ELSE_TEXT, SOMETHING_ELSE.letter)]} />

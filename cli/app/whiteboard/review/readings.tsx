@@ -27,7 +27,6 @@ interface Props {
 export function Readings({ diagram, listsAllNames, onEditStep, children }: Props): ReactNode {
   const { sheet, board, subject, run } = useWhiteboard();
   const [picked, setPicked] = useState<{ name: string; data: string; text: string }>();
-  if (subject === undefined) return undefined;
   const { worksheet } = readSheet(sheet.text);
   const names = ownNamesIn(subject, worksheet).filter(({ data }) => listsAllNames ?? data);
   const steps = (diagram ? [diagram] : board.diagrams).flatMap((it) => it.steps);

@@ -1,9 +1,7 @@
-import { type ReactElement, type ReactNode, use, useState } from "react";
+import { type ReactElement, use, useState } from "react";
 import type { AgendaEntry } from "../../../../graders/designs/index.ts";
 import { Button } from "../../../ui/parts/button.tsx";
-import { uncountedWordsSection } from "../../../ui/worksheet/uncounted-words-section.ts";
 import { EditorFrame } from "../editor/editor-frame.tsx";
-import { ReportLines } from "../findings/report-lines.tsx";
 import { RoundContext } from "../interview/use-round.ts";
 import { useAgenda } from "../state/use-agenda.ts";
 import { useDispatch } from "../state/use-ui.ts";
@@ -19,7 +17,6 @@ import { RoundQuestions } from "./round-questions.tsx";
 import { UnrunChanges } from "./unrun-changes.tsx";
 import { useAgendaWithBases } from "./use-agenda-with-bases.ts";
 import { useGuide } from "./use-guide.ts";
-import { useShow } from "./use-show.ts";
 import { useStepEditing } from "./use-step-editing.ts";
 
 /** What the user has opened in Review. Without `entry`, the overall result is shown. */
@@ -120,7 +117,6 @@ function Challenges(): ReactElement {
         </ResultActions>
       )}
       {entry === undefined && <UnrunChanges />}
-      <UncountedWords />
     </>
   );
   const footer = basics.map((it) => (
@@ -157,19 +153,4 @@ function needsWork({ items, isOptional, challenge }: AgendaEntry): boolean {
 
 function viewOf(entry: AgendaEntry | undefined): View {
   return { entry: entry?.id, hadItems: entry !== undefined && entry.items.length > 0 };
-}
-
-/** Lists words in the steps that the worksheet's edition ignores, and the effect that they would otherwise have. */
-function UncountedWords(): ReactNode {
-  const { run } = useWhiteboard();
-  const show = useShow();
-  if (run?.report.design?.uncountedWords === undefined) return undefined;
-  const { title, lines } = uncountedWordsSection(run.report, "app");
-  return (
-    <section className="review-result" aria-label={title}>
-      <h3>{title}</h3>
-      {/* Clear the marks, since question marks are reserved for open questions. */}
-      <ReportLines lines={lines.map((it) => ({ ...it, mark: "none" }))} show={show} />
-    </section>
-  );
 }

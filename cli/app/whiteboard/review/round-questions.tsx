@@ -60,7 +60,6 @@ export function RoundQuestions(): ReactElement {
 function useQuestions(): { open: OpenItem[]; answered: string[] } {
   const { subject, sheet, questions } = useWhiteboard();
   const parts = useDisclosedParts();
-  if (subject === undefined) return { open: [], answered: [] };
   const { blueprint } = calculateSheet(subject, readSheet(sheet.text).worksheet);
   const open = questions.map((question) => questionItem(blueprint, question));
   const answered: string[] = [];

@@ -1,13 +1,10 @@
-import { type ReactElement, type ReactNode, useDeferredValue, useMemo } from "react";
+import type { ReactElement, ReactNode } from "react";
 import {
-  adoptEdition,
-  editionNumbered,
   inOwnWords,
   lossesOf,
   toTenth,
   type WorksheetReport,
 } from "../../../../graders/designs/index.ts";
-import { adviceSection } from "../../../ui/worksheet/advice-section.ts";
 import { reportSections, type SectionId } from "../../../ui/worksheet/report-sections.ts";
 import {
   hasScore,
@@ -40,14 +37,7 @@ export function SheetResult(): ReactNode {
   const show = useShow();
   if (run === undefined) return <p>The result stays hidden until the interview ends.</p>;
   const { calculation } = run;
-  const report = inOwnWords(calculation?.blueprint, run.report);
-  if (report.design === null)
-    return (
-      <div className="review-result">
-        <Score report={report} />
-        <Parts report={report} />
-      </div>
-    );
+  const report = inOwnWords(calculation.blueprint, run.report);
   const losses = lossSection(report.reached ? lossesOf(report) : [], report, "app");
   const { dollarsPerMonth } = report.design;
   return (
@@ -63,7 +53,7 @@ export function SheetResult(): ReactNode {
         <details>
           <summary>The bill</summary>
           <dl className="facts">
-            {[...(calculation?.costs ?? [])].map(([{ name }, cost]) => (
+            {[...(calculation.costs ?? [])].map(([{ name }, cost]) => (
               <div key={name}>
                 <dt>{name}</dt>
                 <dd>{billText(cost)}</dd>
@@ -76,7 +66,6 @@ export function SheetResult(): ReactNode {
         <summary>Each part of your worksheet</summary>
         <Parts report={report} />
       </details>
-      <NewerEdition />
       <label>
         <input
           type="checkbox"
@@ -128,29 +117,4 @@ function Parts({ report }: { readonly report: WorksheetReport }): ReactNode {
         {id === "dataModel" && <MissingColumns />}
       </section>
     ));
-}
-
-/** For a worksheet of an older edition: what the newest rules would find, and the button that adopts them. */
-function NewerEdition(): ReactNode {
-  const { sheet, run, subject } = useWhiteboard();
-  const show = useShow();
-  // Deferred, because the advice needs a second grading run, which should not delay the new results.
-  const settled = useDeferredValue(run);
-  const advice = useMemo(() => settled?.adviseOnEdition(), [settled]);
-  if (!advice || subject === undefined) return undefined;
-  const { title, lines } = adviceSection(advice, "app");
-  // Drop the last line, which predicts a pass, if skipped incidents could still change that verdict.
-  const shown =
-    advice.reached && settled?.hasSkippedIncidents === true ? lines.slice(0, -1) : lines;
-  const adopt = (): void =>
-    sheet.edit((text) => adoptEdition(text, editionNumbered(advice.edition), subject.system));
-  return (
-    <section>
-      <h3>{title}</h3>
-      <ReportLines lines={shown} show={show} />
-      <button type="button" onClick={adopt}>
-        Adopt edition {advice.edition}
-      </button>
-    </section>
-  );
 }

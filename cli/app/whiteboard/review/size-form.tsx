@@ -28,7 +28,7 @@ const MEANINGS: Readonly<Partial<Record<BoxColumn, string>>> = {
 interface Props {
   readonly box: Box;
   /** Which fields to show. If omitted, the form shows the size, and the partition key if the box has shards. */
-  readonly asks?: "size" | "partitionKey" | undefined;
+  readonly asks?: "partitionKey";
 }
 
 /** A form for a box's size and partition key. It saves only on submit, so that a half-typed number is not graded. */
@@ -38,7 +38,7 @@ export function SizeForm({ box, asks }: Props): ReactElement {
   const [tableKeys, setTableKeys] = useState<Readonly<Record<string, string>>>();
   const row = board.table.find(({ line }) => line === box.line)?.row;
   const counts = countsOf(box);
-  const hasKey = asks === undefined ? counts.includes("shards") : asks === "partitionKey";
+  const hasKey = asks === "partitionKey" || counts.includes("shards");
   const columns: BoxColumn[] = asks === "partitionKey" ? [] : [...counts];
   if (hasKey && tableKeys === undefined) columns.push(KEY);
   const submit = (values: typeof typed): void => {

@@ -34,7 +34,7 @@ export function useAgendaWithBases(
 
   const { trials } = searched;
   return useMemo(() => {
-    if (!run?.calculation || run.report.design === null) return agenda;
+    if (!run?.calculation) return agenda;
     const explained = withBases(run.calculation, run.report.design, trials).challenges;
     return agenda.map((entry) => {
       const challenge = entry.challenge && explained.find(({ id }) => id === entry.id);

@@ -1,5 +1,5 @@
 import type { Challenge } from "../../../../graders/designs/index.ts";
-import { challengeGuides } from "../../../../graders/worksheets/index.ts";
+import { challengesOf } from "../../../../graders/worksheets/index.ts";
 import { usePage } from "../state/page.ts";
 import { useWhiteboard } from "../state/whiteboard.ts";
 
@@ -7,5 +7,5 @@ import { useWhiteboard } from "../state/whiteboard.ts";
 export function useGuide(id: string): Challenge | undefined {
   const { system } = usePage();
   const { run } = useWhiteboard();
-  return run && challengeGuides(system, run.report).find((it) => it.id === id);
+  return run && challengesOf(system.design).find((it) => it.id === id);
 }

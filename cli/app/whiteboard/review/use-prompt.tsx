@@ -64,9 +64,8 @@ export function usePrompt(item: OpenItem, steps: StepEditing): Prompt {
         title: subject?.task.questions[item.id]?.ask ?? "",
         form: <TickedQuestion id={item.id} />,
       };
-    case "size":
     case "partitionKey":
-      return sizePrompt(item, item.kind, findBox(board, item.place.box));
+      return partitionKeyPrompt(item, findBox(board, item.place.box));
     case "write":
       if (item.part !== "estimates")
         return { title: titleOf(item), form: <WrittenPart part={item.part} /> };
@@ -171,17 +170,12 @@ function brokenAssumption({ question }: ItemOf<"choose">): string | undefined {
   return question.assumes && `${messageOf(question.assumes).what} That breaks.`;
 }
 
-function sizePrompt(
-  { says }: OpenItem,
-  kind: "size" | "partitionKey",
-  box: Box | undefined,
-): Prompt {
+function partitionKeyPrompt({ says }: OpenItem, box: Box | undefined): Prompt {
   return {
     context:
       says.rule === "shard-key-unknown" ? `kata does not know “${box?.shardKey}”.` : undefined,
-    title:
-      kind === "size" ? `How large is ${box?.name}?` : `What is the partition key of ${box?.name}?`,
-    form: box && <SizeForm box={box} asks={kind} />,
+    title: `What is the partition key of ${box?.name}?`,
+    form: box && <SizeForm box={box} asks="partitionKey" />,
   };
 }
 

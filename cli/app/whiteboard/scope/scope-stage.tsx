@@ -109,7 +109,7 @@ function tablesOf(sheet: string): string {
 /** The problem's statement, or else what each request must do. */
 function requirementsOf(whiteboard: Whiteboard): string {
   const { subject, optional } = whiteboard;
-  const statement = subject && statementFor(subject.task, subject.edition.number);
+  const statement = subject && statementFor(subject.task);
   if (subject && statement !== undefined)
     return fillStatement(statement, subject.system, subject.amounts);
   const requests = orderedDiagrams(whiteboard).filter(({ isJob }) => !isJob);

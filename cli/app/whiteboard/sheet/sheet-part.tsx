@@ -9,7 +9,6 @@ import {
 import { PolicyField } from "./policy-field.tsx";
 import { usePage } from "../state/page.ts";
 import type { Whiteboard } from "../state/whiteboard.ts";
-import { Flowchart } from "./flowchart.tsx";
 import { Prose, renderTokens } from "./prose.tsx";
 import type { Part } from "../text/read-parts.ts";
 import { SheetTable } from "./sheet-table.tsx";
@@ -65,7 +64,6 @@ function FencedBlock({ part, edit }: PartProps): ReactElement {
       ) : (
         <pre>{raw}</pre>
       )}
-      {slot === "diagram" && <Flowchart source={raw} />}
     </>
   );
 }

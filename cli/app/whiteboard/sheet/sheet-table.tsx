@@ -5,7 +5,6 @@ import type { Sheet } from "../state/use-sheet.ts";
 import { renderTokens } from "./prose.tsx";
 import type { Part } from "../text/read-parts.ts";
 import { TextArea } from "../../controls/text-field.tsx";
-import { usePage } from "../state/page.ts";
 
 const FIELDS: readonly string[] = [COLUMNS.yours, COLUMNS.answer, COLUMNS.how];
 
@@ -20,10 +19,8 @@ export function SheetTable({ part, edit }: SheetTableProps): ReactElement {
   const names = header.map(({ text }) => text.toLowerCase());
   const written = part.raw.split("\n").slice(2);
   const isBoxes = part.section === "boxes";
-  const { system } = usePage();
-  // Hide the ID column if there is a board, where formulas show labels instead of IDs.
-  const hasBoard = system.design !== undefined;
-  const first = hasBoard && names[0] === COLUMNS.id ? 1 : 0;
+  // Hide the ID column, since the board's formulas show labels instead of IDs.
+  const first = names[0] === COLUMNS.id ? 1 : 0;
   return (
     <div className="scroll" tabIndex={0} role="group" aria-label={`Table: ${part.heading}`}>
       <table className={isBoxes ? "boxes" : ""}>

@@ -1,6 +1,6 @@
 import { Fragment, type ReactElement, useEffect, useRef, useState } from "react";
 import { flushSync } from "react-dom";
-import { NEWEST_EDITION, NOTATION_FILE, notationOf } from "../../../../graders/designs/index.ts";
+import { NOTATION_FILE, notationOf } from "../../../../graders/designs/index.ts";
 import { plainArrows } from "../board/arrow-look.ts";
 import { plainBox } from "../board/box-look.ts";
 import { useDisclosedParts } from "../interview/use-disclosed-parts.ts";
@@ -30,7 +30,7 @@ export function SheetView({ isShown }: { readonly isShown: boolean }): ReactElem
 }
 
 function SheetParts({ isPrinting }: { readonly isPrinting: boolean }): ReactElement {
-  const { sheet, ui, hasBoard } = useWhiteboard();
+  const { sheet, ui } = useWhiteboard();
   const dispatch = useDispatch();
   const { audience } = usePage();
   const parts = useDisclosedParts();
@@ -58,7 +58,7 @@ function SheetParts({ isPrinting }: { readonly isPrinting: boolean }): ReactElem
   const sections = [...new Set(parts.map(({ section }) => section))];
   return (
     <article className="sheet" ref={root}>
-      {hasBoard && audience === "candidate" && !isPrinting
+      {audience === "candidate" && !isPrinting
         ? sections.map((name) => (
             <SheetSection
               key={name}
@@ -67,10 +67,10 @@ function SheetParts({ isPrinting }: { readonly isPrinting: boolean }): ReactElem
             />
           ))
         : parts.map(render)}
-      {hasBoard && sheet.text.includes(`](${NOTATION_FILE})`) && (
+      {sheet.text.includes(`](${NOTATION_FILE})`) && (
         <details className="notation" open={isPrinting}>
           <summary>Notation, capacities and rules</summary>
-          <Prose text={notationOf(NEWEST_EDITION)} />
+          <Prose text={notationOf()} />
         </details>
       )}
     </article>

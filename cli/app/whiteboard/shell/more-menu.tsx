@@ -16,7 +16,7 @@ export function MoreMenu({ children }: { readonly children: ReactNode }): ReactE
   const flow = useReactFlow();
   const [isOpen, setOpen] = useState(false);
   const actions = pageActions(whiteboard, dispatch);
-  const isOnBoard = whiteboard.hasBoard && whiteboard.ui.view === "board";
+  const isOnBoard = whiteboard.ui.view === "board";
   const closeAfterChoice = ({ target, currentTarget }: MouseEvent<HTMLElement>): void => {
     const item = (target as Element).closest("a, button");
     if (item === null || !currentTarget.contains(item) || item.closest(".zoom")) return;

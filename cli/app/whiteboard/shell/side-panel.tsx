@@ -1,17 +1,15 @@
 import { type ReactNode, use } from "react";
 import { IconButton } from "../../controls/icon.tsx";
 import { RoundContext } from "../interview/use-round.ts";
-import { SheetResult } from "../review/sheet-result.tsx";
 import { useDispatch } from "../state/use-ui.ts";
 import { useWhiteboard } from "../state/whiteboard.ts";
 
 /**
- * The column beside the board. It shows the mock interview panel before and after an interview, or the result of a
- * worksheet without a board.
+ * The column beside the board. It shows the mock interview panel before and after an interview.
  * @param children the content to show instead, in a mock interview that a friend leads
  */
 export function SidePanel({ children }: { readonly children: ReactNode }): ReactNode {
-  const { ui, isRunnable } = useWhiteboard();
+  const { ui } = useWhiteboard();
   const dispatch = useDispatch();
   const round = use(RoundContext);
   if (children !== undefined) return <aside className="side">{children}</aside>;
@@ -23,17 +21,5 @@ export function SidePanel({ children }: { readonly children: ReactNode }): React
         {round.interviewPanel}
       </aside>
     );
-  return (
-    isRunnable &&
-    ui.isRunning && (
-      <aside className="side reads" aria-label="Result" ref={scrollIntoView}>
-        <SheetResult />
-      </aside>
-    )
-  );
-}
-
-/** Scrolls to the result, which on a phone is below the whole worksheet. */
-function scrollIntoView(element: HTMLElement | null): void {
-  element?.scrollIntoView({ block: "nearest" });
+  return undefined;
 }

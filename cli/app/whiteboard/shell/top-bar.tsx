@@ -23,12 +23,12 @@ interface Props {
 /** The bar along the top of the canvas: the problem, the stage tabs, and the tools that all stages share. */
 export function TopBar({ isStandalone, menu, nextSlot, children }: Props): ReactElement {
   const whiteboard = useWhiteboard();
-  const { ui, hasBoard, isRunnable, subject } = whiteboard;
+  const { ui, subject } = whiteboard;
   const dispatch = useDispatch();
   const { system, audience } = usePage();
   const [isTaskShown, setTaskShown] = useState(false);
   const actions = pageActions(whiteboard, dispatch);
-  const isOnBoard = hasBoard && ui.view === "board";
+  const isOnBoard = ui.view === "board";
   const isInReview = ui.stage === "review" || ui.stage === "defend";
   return (
     <header className="top-bar">
@@ -56,7 +56,7 @@ export function TopBar({ isStandalone, menu, nextSlot, children }: Props): React
             onToggle={setTaskShown}
           >
             {isTaskShown && (subject?.system ?? system).prompt}
-            {isTaskShown && hasBoard && !ui.isRunLocked && (
+            {isTaskShown && !ui.isRunLocked && (
               <>
                 <h2>Requests to trace</h2>
                 <ul>
@@ -70,7 +70,7 @@ export function TopBar({ isStandalone, menu, nextSlot, children }: Props): React
         </div>
         {children}
       </div>
-      {hasBoard && <StageSwitch />}
+      <StageSwitch />
       <div className="top-right">
         <div className="tools floats">
           <ActionButton action={actions.undo} />
@@ -91,12 +91,6 @@ export function TopBar({ isStandalone, menu, nextSlot, children }: Props): React
           <MoreMenu>{menu}</MoreMenu>
         </div>
         <div ref={nextSlot} className="next-slot" />
-        {isRunnable && (
-          <ActionButton
-            action={actions.toggleRun}
-            className={ui.isRunning ? "button" : "button primary"}
-          />
-        )}
       </div>
     </header>
   );

@@ -24,16 +24,12 @@ export function partLines(report: WorksheetReport, id: WrittenPart): ReportLine[
 
 /** Downgrades a wrong item from red to amber, unless its part prevents a pass. */
 export function inBoardColors(
-  { design, emptyParts }: WorksheetReport,
+  { emptyParts }: WorksheetReport,
   section: string,
   line: ReportLine,
 ): ReportLine {
   const isPart = section === "practice" || GRADED_PARTS.some(({ id }) => id === section);
-  const isMinor =
-    design !== null &&
-    isPart &&
-    line.title === undefined &&
-    !emptyParts.some((it) => it === section);
+  const isMinor = isPart && line.title === undefined && !emptyParts.some((it) => it === section);
   return isMinor && line.mark === "bad" ? { ...line, mark: "part" } : line;
 }
 

@@ -16,7 +16,7 @@ const trialsByRun = new WeakMap<Run, Trials>();
 /** The races, retries and crashes that the design survives. */
 export function blockedRunsOn({ run, subject, sheet }: Whiteboard): readonly BlockedRun[] {
   const verdict = run?.report.design;
-  if (subject === undefined || !run || !verdict) return [];
+  if (!run || !verdict) return [];
   const runs =
     blockedByRun.get(run) ?? blockedRunsOf(subject, readSheet(sheet.text).worksheet, verdict);
   blockedByRun.set(run, runs);
@@ -30,7 +30,7 @@ export function blockedRunsOn({ run, subject, sheet }: Whiteboard): readonly Blo
 export function trialsOn(whiteboard: Whiteboard): Trials {
   const { run, subject, sheet } = whiteboard;
   const verdict = run?.report.design;
-  if (subject === undefined || !run || !verdict) return new Map();
+  if (!run || !verdict) return new Map();
   const trials =
     trialsByRun.get(run) ??
     searchTrials(subject, readSheet(sheet.text).worksheet, verdict, blockedRunsOn(whiteboard));

@@ -73,8 +73,6 @@ export const TRANSITIONS = {
   showLoad: (): UiChange => ({ editor: undefined }),
 
   // The grade, and what-if events
-  startRunning: (): UiChange => ({ isRunning: true }),
-  stopRunning: (): UiChange => ({ isRunning: false }),
   playIncidents: (): UiChange => withIncidents,
   setRevealed: (isRevealed: boolean): UiChange => ({ isRevealed }),
   changeScenario:
@@ -85,7 +83,6 @@ export const TRANSITIONS = {
   // Interviews
   startRound: (): UiChange => ({
     isRunLocked: true,
-    isRunning: false,
     isRevealed: false,
     scenario: {},
     stage: "draw",

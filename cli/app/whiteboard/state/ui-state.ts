@@ -19,8 +19,6 @@ export interface UiState {
   readonly editor?: EditorState | undefined;
   /** The steps whose caller the user has chosen, by `callerKey`. */
   readonly chosenCallers: readonly string[];
-  /** Whether a worksheet without a board is graded after each edit. A board is graded in the stages that need it. */
-  readonly isRunning: boolean;
   readonly isRevealed: boolean;
   readonly scenario: Scenario;
   /** A counter that is incremented each time the user asks to play the incidents. */
@@ -42,7 +40,6 @@ export const INITIAL_UI: UiState = {
   isHintShown: false,
   isInterviewShown: false,
   fitRequests: 0,
-  isRunning: false,
   isRevealed: false,
   scenario: {},
   incidentRequests: 0,

@@ -1,7 +1,6 @@
 import { useMemo } from "react";
 import { type Positions, readPositions } from "../../../../graders/designs/index.ts";
 import { layoutOf } from "../layout/keep-places.ts";
-import { dialectOf } from "../text/dialect.ts";
 import { useWhiteboard } from "./whiteboard.ts";
 
 export interface BoardLayout {
@@ -11,12 +10,12 @@ export interface BoardLayout {
 }
 
 export function useLayout(): BoardLayout {
-  const { sheet, board, subject } = useWhiteboard();
+  const { sheet, board } = useWhiteboard();
   return useMemo(() => {
     const pinned = readPositions(sheet.text);
     return {
-      positions: layoutOf(board, pinned, dialectOf(subject?.task)),
+      positions: layoutOf(board, pinned),
       isTidy: pinned.size === 0,
     };
-  }, [board, sheet.text, subject]);
+  }, [board, sheet.text]);
 }

@@ -8,13 +8,13 @@ import {
 } from "../../../../graders/designs/index.ts";
 import type { PageData } from "../../../ui/worksheet/page-data.ts";
 import { questionsOn, runSheet } from "./run-sheet.ts";
-import { subjectOf } from "./subject-of.ts";
 import type { Sheet } from "./use-sheet.ts";
 import type { UiState } from "./ui-state.ts";
 import type { Whiteboard } from "./whiteboard.ts";
+import { sheetSubject } from "../../../../graders/worksheets/index.ts";
 
 export function useWhiteboardState(
-  { system, audience, changed }: PageData,
+  { system, changed }: PageData,
   editedSheet: Sheet,
   ui: UiState,
   isChallengePosed = false,
@@ -23,10 +23,10 @@ export function useWhiteboardState(
   const { text } = sheet;
   const { board, worksheet } = useMemo(() => readSheet(text), [text]);
   const subject = useMemo(
-    () => subjectOf(system, worksheet, changed),
+    () => sheetSubject(system, worksheet, changed),
     [system, worksheet, changed],
   );
-  const isJudged = subject === undefined ? ui.isRunning : needsGrade(ui);
+  const isJudged = needsGrade(ui);
   const isWanted = useIncidentsWanted(text, ui.incidentRequests);
   const isInReview = ui.view === "board" && (ui.stage === "review" || ui.stage === "defend");
   const isRunning = isJudged && (!ui.isRunLocked || (isChallengePosed && isInReview));
@@ -55,8 +55,6 @@ export function useWhiteboardState(
     sheet,
     editedSheet,
     ui,
-    hasBoard: subject !== undefined,
-    isRunnable: subject === undefined && audience === "candidate",
     board,
     diagram: board.diagrams.find(({ id }) => id === ui.diagram),
     subject,

@@ -16,12 +16,9 @@ export interface Whiteboard {
   readonly sheet: Sheet;
   readonly editedSheet: Sheet;
   readonly ui: UiState;
-  readonly hasBoard: boolean;
-  /** Whether grading has a Run and Stop button, which is the case for the user's own worksheet without a board. */
-  readonly isRunnable: boolean;
   readonly board: Board;
   readonly diagram: Diagram | undefined;
-  readonly subject: Subject | undefined;
+  readonly subject: Subject;
   /** The IDs of the requests that need not be traced. */
   readonly optional: readonly string[];
   readonly questions: readonly OpenQuestion[];

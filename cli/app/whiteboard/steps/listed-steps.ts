@@ -1,7 +1,6 @@
 import {
   type Board,
   type Diagram,
-  type Dialect,
   findBox,
   type Frame,
   inferredSteps,
@@ -9,6 +8,8 @@ import {
   type BoardStep,
   takeClauses,
   unescaped,
+  stepMessage,
+  isMissBlock,
 } from "../../../../graders/designs/index.ts";
 import { isSameLink, type Link } from "../layout/link.ts";
 
@@ -40,7 +41,6 @@ export function endOf({ steps }: Diagram): number {
 export function listSteps(
   board: Board,
   diagram: Diagram,
-  dialect: Dialect,
   chosenCallers: readonly string[],
 ): ListedStep[] {
   const [arrows, drawn] = [plainArrowsOf(board), board.sketch.arrows];
@@ -55,14 +55,14 @@ export function listSteps(
   return diagram.steps.map((step, index) => {
     const isFromProvider = findBox(board, step.from)?.kind === "external";
     const isInferred = inferred.has(step) && !isFromProvider;
-    const message = dialect.parse(step);
+    const message = stepMessage(step);
     const said = message?.parts.map(({ words }) => words).join(" + ") ?? step.text;
     const before = diagram.steps[index - 1]?.frames ?? [];
     // Tag a block only at its first step. Tag a cache miss at every step, since kata may have inferred it.
     const opened = step.frames.filter(
-      (frame) => dialect.isMiss(frame) || before.every(({ line }) => line !== frame.line),
+      (frame) => isMissBlock(frame) || before.every(({ line }) => line !== frame.line),
     );
-    const tags = opened.map((frame) => frameText(frame, dialect));
+    const tags = opened.map((frame) => frameText(frame));
     const role = findBox(board, step.from)?.capacity.role;
     const couldWait = role !== "broker" && role !== "store" && said !== "push";
     if (step.arrow === "open" && couldWait) tags.push("no wait");
@@ -91,8 +91,8 @@ export function listSteps(
   });
 }
 
-function frameText(frame: Frame, dialect: Dialect): string {
-  if (dialect.isMiss(frame)) return "on a miss";
+function frameText(frame: Frame): string {
+  if (isMissBlock(frame)) return "on a miss";
   if (frame.keyword === "par") return "parallel";
   const [exact = "", comment = ""] = unescaped(frame.label).split("[]");
   return exact.trim() || comment.trim() || frame.keyword;

@@ -45,7 +45,7 @@ export function taskOf(
   round?: Session,
 ): string | undefined {
   const task = subject?.task.requests[id]?.task;
-  if (subject === undefined || task === undefined) return undefined;
+  if (task === undefined) return undefined;
   const shown = round ? withPrompts(task, subject.system, toldAssumptions(round)) : task;
   return withFigures(shown, subject.system, subject.amounts);
 }
@@ -63,7 +63,7 @@ export function gistOf(task: string): string {
 
 /** A request's rate and latency limit. Empty in a mock interview, where the candidate has to ask for them. */
 export function goalsOf({ subject, sheet, ui }: Whiteboard, { id }: Diagram): string[] {
-  if (subject === undefined || ui.isRunLocked) return [];
+  if (ui.isRunLocked) return [];
   const { worksheet } = readSheet(sheet.text);
   const asked = scopeOf(subject.system, worksheet).map((estimate) => estimate.id);
   const unanswered = asked.filter((estimate) => !worksheet.rows.get(estimate)?.answer);

@@ -11,7 +11,6 @@ import {
 } from "../../../../graders/designs/index.ts";
 import { isSameLink } from "../layout/link.ts";
 import { useWhiteboard, type Whiteboard } from "../state/whiteboard.ts";
-import { dialectOf } from "../text/dialect.ts";
 import { listSteps } from "./listed-steps.ts";
 
 /** A highlight on the step at a line of the worksheet. */
@@ -50,12 +49,10 @@ export function StepList(props: Props): ReactNode {
   const list = useRef<HTMLDivElement>(null);
   const currentLine = (selected[0] ?? marks[0])?.line;
   useEffect(() => scrollToCurrent(list.current), [currentLine, inserted?.count]);
-  if (subject === undefined) return undefined;
   const { steps } = diagram;
-  const dialect = dialectOf(subject.task);
   const markOf = (step: BoardStep | undefined): StepMark | undefined =>
     marks.find(({ line }) => line === step?.line);
-  const all = listSteps(board, diagram, dialect, []);
+  const all = listSteps(board, diagram, []);
   const listed = all.filter(({ step, isInferred, tags }) => {
     const isBare = isInferred && tags.length === 0 && step.reading.parts[0]?.verb === "";
     return (
@@ -82,7 +79,7 @@ export function StepList(props: Props): ReactNode {
         onClick={() => onStep(step)}
       >
         <i>{number ?? "·"}</i>{" "}
-        <StepWords place={{ text: sheet.text, subject, dialect, diagram, at: step }} />{" "}
+        <StepWords place={{ text: sheet.text, subject, diagram, at: step }} />{" "}
         <Repeats count={repeatsOf(graded, diagram, step)} />
         {markOf(step)?.tag && <em>{markOf(step)?.tag}</em>}
       </button>

@@ -1,5 +1,4 @@
 import { describe, expect, test } from "vitest";
-import { TYPED } from "../../../../graders/designs/sheet/edit/dialect.ts";
 import { canSet, setMiss, setTimer } from "../../../../graders/designs/sheet/trace/edit-frames.ts";
 import {
   addBox,
@@ -243,30 +242,26 @@ describe("steps", () => {
   });
 
   test("a step leaves a block, which its neighbor keeps, and joins it again", () => {
-    const out = setMiss(...at("redirect", 3), false, TYPED);
+    const out = setMiss(...at("redirect", 3), false);
     expect(framesIn(out).slice(1, 4)).toEqual(["", "miss", ""]);
-    expect(setMiss(...at("redirect", 3, out), true, TYPED)).toBe(SHEET);
+    expect(setMiss(...at("redirect", 3, out), true)).toBe(SHEET);
   });
 
   test("a timer nests in a miss, is changed, and outlives the miss", () => {
-    const timed = setTimer(
-      ...at("redirect", 2, setTimer(...at("redirect", 2), 1, TYPED)),
-      10,
-      TYPED,
-    );
+    const timed = setTimer(...at("redirect", 2, setTimer(...at("redirect", 2), 1)), 10);
     expect(framesIn(timed).slice(2, 4)).toEqual(["miss/every 10s", "miss"]);
-    expect(framesIn(setMiss(...at("redirect", 2, timed), false, TYPED)).slice(2, 4)).toEqual([
+    expect(framesIn(setMiss(...at("redirect", 2, timed), false)).slice(2, 4)).toEqual([
       "every 10s",
       "miss",
     ]);
-    expect(setTimer(...at("redirect", 2, timed), undefined, TYPED)).toBe(SHEET);
+    expect(setTimer(...at("redirect", 2, timed), undefined)).toBe(SHEET);
   });
 
   test("a branch of an `alt`, or a shared line, is not cut open", () => {
     const [, diagram, step] = at("redirect", 2, SHEET.replace("opt miss", "alt hit\nelse miss"));
-    expect(canSet(diagram, step, "miss", TYPED)).toBe(false);
-    expect(canSet(diagram, step, "timer", TYPED)).toBe(true);
-    expect(setMiss(...at("stats", 1), true, TYPED)).toBe(SHEET);
+    expect(canSet(diagram, step, "miss")).toBe(false);
+    expect(canSet(diagram, step, "timer")).toBe(true);
+    expect(setMiss(...at("stats", 1), true)).toBe(SHEET);
   });
 });
 

@@ -66,7 +66,7 @@ export function AddCard({ requests, onAddData, onRelay, onClose }: Props): React
 function OtherOperations(): ReactNode {
   const { subject } = useWhiteboard();
   // Hide the list in a mock interview, where it would give away the requirements.
-  if (useWithholdingSession() !== undefined || subject === undefined) return undefined;
+  if (useWithholdingSession() !== undefined) return undefined;
   const traced = Object.values(subject.task.requests).map(({ operation }) => operation);
   const others = subject.system.operations.filter(({ id }) => !traced.includes(id));
   return (

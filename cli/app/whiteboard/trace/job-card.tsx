@@ -10,7 +10,6 @@ import { TextInput } from "../../controls/text-field.tsx";
 import { keepingPlaces } from "../layout/keep-places.ts";
 import { useDispatch } from "../state/use-ui.ts";
 import { useWhiteboard } from "../state/whiteboard.ts";
-import { dialectOf } from "../text/dialect.ts";
 import { TraceCard } from "./trace-card.tsx";
 
 const MAX_NAME_LENGTH = 40;
@@ -22,11 +21,10 @@ interface Props {
 
 /** Names or deletes a background job. */
 export function JobCard({ job, onClose }: Props): ReactElement {
-  const { sheet, subject } = useWhiteboard();
+  const { sheet } = useWhiteboard();
   const dispatch = useDispatch();
   const remove = (): void => {
-    const dialect = dialectOf(subject?.task);
-    sheet.edit(keepingPlaces((text) => keepDrawing(text, removeJob(text, job), dialect)));
+    sheet.edit(keepingPlaces((text) => keepDrawing(text, removeJob(text, job))));
     dispatch.traceRequest(undefined);
     onClose();
   };

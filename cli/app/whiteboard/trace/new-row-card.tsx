@@ -3,7 +3,6 @@ import { addTypedData, dataName } from "../../../../graders/designs/index.ts";
 import { Button } from "../../../ui/parts/button.tsx";
 import { keepingPlaces } from "../layout/keep-places.ts";
 import { useWhiteboard } from "../state/whiteboard.ts";
-import { dialectOf } from "../text/dialect.ts";
 import { TraceCard } from "./trace-card.tsx";
 
 interface Props {
@@ -15,7 +14,7 @@ interface Props {
 
 /** A card that adds data to a box, for when the user finds some missing while tracing. */
 export function NewRowCard({ box, onClose, children }: Props): ReactElement {
-  const { sheet, board, subject } = useWhiteboard();
+  const { sheet, board } = useWhiteboard();
   const stores = board.boxes.filter(({ capacity }) => capacity.role === "store");
   const servers = board.boxes.filter(({ capacity }) => ["logic", "proxy"].includes(capacity.role));
   const holders = [...stores, ...servers].map(({ name }) => name);
@@ -23,9 +22,7 @@ export function NewRowCard({ box, onClose, children }: Props): ReactElement {
   const [typed, setTyped] = useState("");
   const name = dataName(typed);
   const add = (): void => {
-    sheet.edit(
-      keepingPlaces((text) => addTypedData(text, holder, typed, dialectOf(subject?.task))),
-    );
+    sheet.edit(keepingPlaces((text) => addTypedData(text, holder, typed)));
     onClose();
   };
   return (

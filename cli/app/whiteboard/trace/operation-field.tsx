@@ -23,11 +23,11 @@ interface Props {
 export function OperationField({ subject, operation, label }: Props): ReactElement {
   const { sheet } = useWhiteboard();
   const dispatch = useDispatch();
-  const { system, edition } = subject;
+  const { system } = subject;
   const field = useRef<HTMLTextAreaElement>(null);
   const api = apiOf(sheet.text);
   // A half-typed operation may not parse, so remember which lines are its own until the API changes elsewhere.
-  const read = () => ({ api, lines: operationText(system, sheet.text, edition, operation) });
+  const read = () => ({ api, lines: operationText(system, sheet.text, operation) });
   const [draft, setDraft] = useState(read);
   if (draft.api !== api) setDraft(read());
   const { lines } = draft;
@@ -42,7 +42,7 @@ export function OperationField({ subject, operation, label }: Props): ReactEleme
   });
   const write = (own: string): void => {
     if (lines === undefined) return;
-    const text = withOperationText(system, sheet.text, edition, { ...lines, own });
+    const text = withOperationText(system, sheet.text, { ...lines, own });
     sheet.edit(() => text, `operation ${operation}`);
     setDraft({ api: apiOf(text), lines: { ...lines, own } });
   };

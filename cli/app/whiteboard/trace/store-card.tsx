@@ -8,7 +8,6 @@ import {
 } from "../../../../graders/designs/index.ts";
 import { keepingPlaces } from "../layout/keep-places.ts";
 import { useWhiteboard } from "../state/whiteboard.ts";
-import { dialectOf } from "../text/dialect.ts";
 import { Chips } from "./chips.tsx";
 import { NewRowCard } from "./new-row-card.tsx";
 import type { Tracer } from "./use-tracer.ts";
@@ -22,20 +21,19 @@ interface Props {
 
 /** The card for a click on a store or an empty CDN. For a cache or a CDN, it suggests the other stores' data. */
 export function StoreCard({ name, diagram, tracer }: Props): ReactElement {
-  const { sheet, board, subject } = useWhiteboard();
+  const { sheet, board } = useWhiteboard();
   const { ways, click, choose, cancel } = tracer;
-  const dialect = dialectOf(subject?.task);
   const box = findBox(board, name);
-  const own = rowsIn(board, name, dialect);
+  const own = rowsIn(board, name);
   const stores = board.boxes.filter(({ capacity }) => capacity.role === "store");
-  const stored = new Set(stores.flatMap((store) => rowsIn(board, store.name, dialect)));
+  const stored = new Set(stores.flatMap((store) => rowsIn(board, store.name)));
   const keepsCopies = box?.kind === "cache" || box?.kind === "cdn";
   const originals = keepsCopies ? [...stored].filter((row) => !own.includes(row)) : [];
   const keepCopy = (row: string): void => {
     const place = { board, diagram, count: diagram.steps.length };
     const read = box && clicksInFront(place, box).find(({ access }) => access?.row === row);
     if (read !== undefined) return click(read);
-    sheet.edit(keepingPlaces((text) => addTypedData(text, name, row, dialect)));
+    sheet.edit(keepingPlaces((text) => addTypedData(text, name, row)));
     cancel();
   };
   return (

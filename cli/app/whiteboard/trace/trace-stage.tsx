@@ -1,5 +1,5 @@
 import { type ReactElement, use, useEffect, useState } from "react";
-import { type Click, type Diagram } from "../../../../graders/designs/index.ts";
+import type { Click, Diagram } from "../../../../graders/designs/index.ts";
 import { useWindowEvent } from "../../controls/use-window-event.ts";
 import { plainBox } from "../board/box-look.ts";
 import { plainArrows } from "../board/arrow-look.ts";
@@ -10,7 +10,6 @@ import { RoundContext } from "../interview/use-round.ts";
 import { useShownDiagram } from "../state/shown-diagram.ts";
 import { useDispatch } from "../state/use-ui.ts";
 import { useWhiteboard } from "../state/whiteboard.ts";
-import { dialectOf } from "../text/dialect.ts";
 import { listSteps } from "../steps/listed-steps.ts";
 import { type Panel, RequestDock } from "./request-dock.tsx";
 import { orderedDiagrams, untracedRequests } from "../steps/requests.ts";
@@ -41,9 +40,9 @@ export function TraceStage(): ReactElement {
 
 function Tracing({ diagram }: { readonly diagram: Diagram }): ReactElement {
   const whiteboard = useWhiteboard();
-  const { board, subject, ui } = whiteboard;
+  const { board, ui } = whiteboard;
   const dispatch = useDispatch();
-  const steps = listSteps(board, diagram, dialectOf(subject?.task), ui.chosenCallers);
+  const steps = listSteps(board, diagram, ui.chosenCallers);
   const [openPanel, setPanel] = useState<Panel>();
   useShownDiagram(diagram.id);
   const ownTracer = useTracer(diagram);

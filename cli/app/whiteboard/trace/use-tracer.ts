@@ -17,7 +17,6 @@ import {
 import { keepingPlaces } from "../layout/keep-places.ts";
 import { useDispatch } from "../state/use-ui.ts";
 import { useWhiteboard } from "../state/whiteboard.ts";
-import { dialectOf } from "../text/dialect.ts";
 import { callerKey } from "../steps/listed-steps.ts";
 import { noticeOf, unansweredOf } from "./way-words.ts";
 
@@ -54,8 +53,7 @@ export interface Tracer extends Gesture {
 
 /** Turns clicks on the board into steps, which are appended to the request. */
 export function useTracer(diagram: Diagram): Tracer {
-  const { sheet, board, subject } = useWhiteboard();
-  const dialect = dialectOf(subject?.task);
+  const { sheet, board } = useWhiteboard();
   const dispatch = useDispatch();
   const [stored, setStored] = useState<Gesture & { readonly moment: readonly unknown[] }>();
   const [hovered, hover] = useState<Click>();
@@ -79,7 +77,7 @@ export function useTracer(diagram: Diagram): Tracer {
   const take = (way: Way): void => {
     hover(undefined);
     if (way.steps.length === 0) return setStored({ moment, from: way.boxes[0]?.name });
-    const changed = takeWay(sheet.text, place, way, dialect);
+    const changed = takeWay(sheet.text, place, way);
     const now = diagramNow(changed, diagram);
     const added = now.steps.length - diagram.steps.length;
     sheet.edit(keepingPlaces(() => changed));
@@ -90,7 +88,7 @@ export function useTracer(diagram: Diagram): Tracer {
   const follow = (clicked: Click): void => {
     const found = findWays(place, clicked);
     const [way, ...others] = found;
-    const isEmpty = rowsIn(board, clicked.box, dialect).length === 0;
+    const isEmpty = rowsIn(board, clicked.box).length === 0;
     const needsRow = clicked.access === undefined && asksForData(board, clicked.box, isEmpty, way);
     const [previous, only] = [diagram.steps[count - 1], way?.steps[0]];
     const isRepeat =

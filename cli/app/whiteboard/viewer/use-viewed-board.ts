@@ -11,9 +11,8 @@ import {
   whatIf,
   type Worksheet,
 } from "../../../../graders/designs/index.ts";
-import { gradeBoard } from "../../../../graders/worksheets/index.ts";
+import { sheetSubject, gradeWorksheet } from "../../../../graders/worksheets/index.ts";
 import type { Run } from "../state/run-sheet.ts";
-import { subjectOf } from "../state/subject-of.ts";
 import { INITIAL_UI } from "../state/ui-state.ts";
 import type { Sheet } from "../state/use-sheet.ts";
 import { type Dispatch, useUi } from "../state/use-ui.ts";
@@ -36,11 +35,11 @@ export function useViewedBoard(props: Omit<ViewerProps, "onShow">): [Whiteboard,
   const { system, changed } = page;
   const { board, worksheet } = useMemo(() => readSheet(text), [text]);
   const subject = useMemo(
-    () => subjectOf(system, worksheet, changed),
+    () => sheetSubject(system, worksheet, changed),
     [system, worksheet, changed],
   );
   const run = useMemo(
-    () => (showsLoad && subject ? runBoard({ system, changed }, subject, worksheet) : undefined),
+    () => (showsLoad ? runBoard({ system, changed }, subject, worksheet) : undefined),
     [showsLoad, system, changed, subject, worksheet],
   );
   const loaded = run?.report.design?.hasLoad === true ? run.calculation : undefined;
@@ -49,8 +48,6 @@ export function useViewedBoard(props: Omit<ViewerProps, "onShow">): [Whiteboard,
     sheet,
     editedSheet: sheet,
     ui: showsLoad ? ui : INITIAL_UI,
-    hasBoard: subject !== undefined,
-    isRunnable: false,
     board,
     diagram: board.diagrams.find(({ id, steps }) => id === shown && steps.length > 0),
     subject,
@@ -64,26 +61,19 @@ export function useViewedBoard(props: Omit<ViewerProps, "onShow">): [Whiteboard,
 
 /** Grades a board, and leaves out the open questions, which a viewer cannot answer. */
 function runBoard(
-  { system: definition, changed = {} }: Pick<ViewerProps["page"], "system" | "changed">,
+  { system, changed = {} }: Pick<ViewerProps["page"], "system" | "changed">,
   subject: Subject,
   worksheet: Worksheet,
 ): Run {
-  const { system, task, format } = subject;
-  const options = { hints: true, threshold: PASS_MARK_PERCENT, set: changed };
-  const report = gradeBoard(
-    definition,
-    { system, task: system.design ?? task },
-    worksheet,
-    options,
-  );
+  const options = { threshold: PASS_MARK_PERCENT, set: changed };
+  const report = gradeWorksheet(system, worksheet, options);
   const calculation = calculateSheet(subject, worksheet);
-  const findings = report.design ? findingsOf(report.design, calculation, format) : [];
+  const findings = findingsOf(report.design, calculation);
   return {
     report,
     calculation,
     findings: findings.filter((it) => it.isQuestion !== true),
     hasSkippedIncidents: false,
-    adviseOnEdition: () => null,
   };
 }
 

@@ -16,7 +16,6 @@ import { type Graph, fitsEasily, layOut } from "../layout/lay-out.ts";
 import { isSameLink } from "../layout/link.ts";
 import { READABLE_ZOOM, roomFor, viewOf } from "../layout/room.ts";
 import type { Whiteboard } from "../state/whiteboard.ts";
-import { dialectOf } from "../text/dialect.ts";
 
 export interface ViewerScene {
   readonly boxes: readonly BoxLook[];
@@ -55,11 +54,10 @@ export function viewerScene(
   frame: readonly string[],
   canvas: Size,
 ): ViewerScene {
-  const { sheet, board, diagram, subject, run } = whiteboard;
+  const { sheet, board, diagram, run } = whiteboard;
   const boards = (frame.includes(sheet.text) ? frame : [...frame, sheet.text]).map(boardOf);
-  const dialect = dialectOf(subject?.task);
   const layOutBoards = (all: readonly Board[]): Layout => {
-    const full = all.map((it) => graphOf(it, contentsOf(it, dialect)));
+    const full = all.map((it) => graphOf(it, contentsOf(it)));
     const roomy = fitsEasily(full, canvas)
       ? cachedLayout(JSON.stringify([full, canvas]))
       : undefined;

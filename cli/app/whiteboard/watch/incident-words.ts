@@ -46,8 +46,6 @@ export function verdictText({ result, waitsFor }: PlayedIncident): string {
 /** Why an incident cannot be played on this design. */
 export function obstacleSentence(obstacle: Obstacle): string {
   switch (obstacle.kind) {
-    case "needsSize":
-      return `First give ${obstacle.box} a size.`;
     case "overloaded":
       return `${obstacle.box ?? "The design"} is overloaded even without it.`;
     case "nothingToStrike":

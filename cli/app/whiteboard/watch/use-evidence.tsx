@@ -107,7 +107,7 @@ function contextOf(
 ): EvidenceContext | undefined {
   const { subject, run } = whiteboard;
   const { calculation } = run ?? {};
-  if (subject === undefined || calculation === undefined) return undefined;
+  if (calculation === undefined) return undefined;
   if (finding?.assumes === undefined) return { whiteboard, calculation, finding };
   const { assumes, label } = finding;
   return {

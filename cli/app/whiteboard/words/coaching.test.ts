@@ -15,8 +15,8 @@ import { parseWorksheet } from "../../../../graders/designs/sheet/document/parse
 import { renderMarkdown } from "../../../../graders/worksheets/render-markdown.ts";
 import { dataModelLines } from "../../../ui/worksheet/data-model-lines.ts";
 import { runSheet } from "../state/run-sheet.ts";
-import { subjectOf } from "../state/subject-of.ts";
 import { billText } from "./bill-text.ts";
+import { sheetSubject } from "../../../../graders/worksheets/index.ts";
 
 function open(slug: string) {
   const variant = createVariant(loadSystem(PACKAGE_ROOT, slug));
@@ -26,9 +26,8 @@ function open(slug: string) {
     prefix: "decimal",
     hints: false,
     katas: [],
-    edition: 3,
   });
-  return { blank, subject: subjectOf(variant.system, parseWorksheet(blank))! };
+  return { blank, subject: sheetSubject(variant.system, parseWorksheet(blank))! };
 }
 
 test.for([...findSystems(PACKAGE_ROOT).keys()])(
@@ -163,7 +162,7 @@ describe("a newcomer's Twitter", () => {
           "$&tweets(id pk, idempotencyKey unique)\n",
         ),
       ).move,
-    ).toMatchObject({ finding: { rule: "shards-missing" } });
+    ).toMatchObject({ kind: "answer" });
   });
 
   test("the faults of the first request come before the second", () => {
@@ -173,16 +172,6 @@ describe("a newcomer's Twitter", () => {
     });
     expect(look(drawn(1).replace("Worker->>DB: read follows\n", "")).move).toMatchObject({
       finding: { lacksStep: { step: "read follows", before: { name: "feeds" } } },
-    });
-  });
-
-  test("a step that an answer lacks is marked in the request that must take it", () => {
-    const { findings, calculation } = look(
-      whole.replace("API->>DB: read follows\n", "").replace("=pull", "=pull, celebrityStep=none"),
-    );
-    expect(findings[0]).toMatchObject({
-      check: "question.celebrity",
-      line: calculation.blueprint.route("feed")?.line,
     });
   });
 

@@ -9,9 +9,9 @@ import { headline } from "../../../ui/worksheet/report-line.ts";
 import { readParts } from "../text/read-parts.ts";
 import { GRADED_PARTS } from "../state/graded-parts.ts";
 import { runSheet } from "../state/run-sheet.ts";
-import { subjectOf } from "../state/subject-of.ts";
 import { formulaWords } from "./formula-words.ts";
 import { forThePage } from "./sheet-words.ts";
+import { sheetSubject } from "../../../../graders/worksheets/index.ts";
 
 function open(slug: string) {
   const system = loadSystem(PACKAGE_ROOT, slug);
@@ -22,7 +22,7 @@ function open(slug: string) {
     hints: false,
     katas: [],
   });
-  return { system, blank, subject: subjectOf(system, parseWorksheet(blank))! };
+  return { system, blank, subject: sheetSubject(system, parseWorksheet(blank))! };
 }
 
 test.for([...findSystems(PACKAGE_ROOT).keys()])(

@@ -1,7 +1,6 @@
 import { loadSystem } from "../../../../graders/designs/authoring/open/load-system.ts";
 import { type Incident, usualIncident } from "../../../../graders/designs/incidents/incident.ts";
 import { playIncident } from "../../../../graders/designs/incidents/play-incident.ts";
-import { FORMAT_3 } from "../../../../graders/designs/review/format-3.ts";
 import { calculateOurs } from "../../../../graders/designs/review/verdict/our-design.ts";
 import { subjectFor } from "../../../../graders/designs/review/verdict/subject-for.ts";
 import { assumptionValues } from "../../../../graders/designs/task/assumption-values.ts";
@@ -12,7 +11,6 @@ import { answerOf, gradeAnswer } from "../grade-answer.ts";
 
 const RUNS = 3;
 const GRADES = 10;
-const EDITION = 3;
 const POLICY = { retries: "3", backoff: "1s" };
 /** Makes an incident last long enough to fill a five-minute run. The other incidents fill it by being severe. */
 const LONG = { seconds: 270, limits: { recoverySeconds: 0, lostShare: 1 } };
@@ -52,14 +50,7 @@ function measure(
     for (let grade = 0; grade < GRADES; grade++) gradeAnswer(system, text);
   };
   const gradeMs = median(Array.from({ length: runs }, () => cpuMs(gradeAll))) / GRADES;
-  if (system.design === undefined) throw new Error(`${slug} has no design to play.`);
-  const subject = subjectFor(
-    system,
-    system.design,
-    assumptionValues(system, {}),
-    FORMAT_3,
-    EDITION,
-  );
+  const subject = subjectFor(system, system.design, assumptionValues(system, {}));
   let worst = { event: "", incidentMs: 0, gradeMs };
   for (const incident of INCIDENTS) {
     const times = Array.from({ length: runs }, () => {

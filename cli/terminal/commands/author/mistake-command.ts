@@ -1,6 +1,12 @@
-import { readFileSync, statSync } from "node:fs";
+import { statSync } from "node:fs";
 import { parse, resolve } from "node:path";
-import { cannotWrite, createFile, pathFrom, shellWord } from "../../../../graders/files/index.ts";
+import {
+  cannotWrite,
+  createFile,
+  pathFrom,
+  readTextFile,
+  shellWord,
+} from "../../../../graders/files/index.ts";
 import {
   addMistake,
   findMistake,
@@ -96,7 +102,7 @@ async function add(
 ): Promise<Outcome> {
   refuseOversized(file);
   requireEditable(ctx, kata.root);
-  const source = readFileSync(file, "utf8");
+  const source = readTextFile(file);
   const { id = parse(file).name, bug = readTags(source).bug ?? "", replace = false } = args;
   if (!isSlug(id)) throw badOption("--id", id, "an id is kebab-case, like evicts-newest");
   if (!/^(?!#|```)\S/.test(bug.trim())) {

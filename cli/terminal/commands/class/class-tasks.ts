@@ -27,7 +27,6 @@ interface TaskArgs {
   readonly katas?: string | undefined;
   readonly designs?: string | undefined;
   readonly set?: readonly string[] | undefined;
-  readonly edition?: number | undefined;
   readonly rulings?: string | undefined;
 }
 
@@ -125,9 +124,7 @@ async function classDesigns(
     const source = sources.get(system.slug);
     const own = set.filter((pair) => hasAssumption(system, pair));
     const overrides = readOverrides(system, { cwd: ctx.cwd, set: own });
-    return source === undefined
-      ? []
-      : classDesign(source, system, overrides, rulings, args.edition);
+    return source === undefined ? [] : classDesign(source, system, overrides, rulings);
   });
 }
 

@@ -7,21 +7,21 @@ import {
   type ClassState,
   earlierTasksAfter,
   finalReport,
+  finalSheetGrade,
+  gradeSheets,
   gradeTasks,
   type Identity,
+  markedText,
   planClass,
   readSubmissions,
   ResultsFolder,
   type Rules,
   seedOfClass,
-  settledEdition,
+  type SheetTask,
   type Submission,
   submissionFingerprint,
   type Submissions,
   type Task,
-  finalSheetGrade,
-  gradeSheets,
-  type SheetTask,
 } from "../../../../graders/class/index.ts";
 import { pathFrom } from "../../../../graders/files/index.ts";
 import { mainRulesHold } from "../../../../graders/katas/index.ts";
@@ -41,11 +41,10 @@ import type { ArgsOf } from "../args-of.ts";
 
 import { ClassProgress } from "./class-progress.ts";
 import { classTasks } from "./class-tasks.ts";
-import { addAutograders } from "./platforms/add-autograders.ts";
+import { addAutograder } from "./platforms/add-autograder.ts";
 import { gradescopeTimes } from "./platforms/gradescope-times.ts";
 import { readRules } from "./read-rules.ts";
 import { writeResults } from "./report/write-results.ts";
-import { inCommonEdition, inStoredEditions, inStudentsEditions } from "./choose-editions.ts";
 import { requireSandbox } from "./require-sandbox.ts";
 import { wordFeedback } from "./sheets/word-feedback.ts";
 import type { CLASS_GRADE } from "./usage.ts";
@@ -60,24 +59,19 @@ const COMMAND = "class grade";
 export async function run(ctx: CliContext, args: Args): Promise<ExitCode> {
   const results = openResults(ctx, args);
   const previous = results.hasState ? results.readState() : undefined;
-  // A class keeps its edition of the rules, so that upgrading kata adds no requirements.
-  const edition = args.edition ?? previous?.designEdition ?? (previous && settledEdition(previous));
-  const { katas, designs: asSet } = await classTasks(ctx, { ...args, edition }, COMMAND);
-  const rules = readRules(ctx, args, COMMAND, [...katas, ...asSet]);
+  const { katas, designs } = await classTasks(ctx, args, COMMAND);
+  const rules = readRules(ctx, args, COMMAND, [...katas, ...designs]);
   const shard = readShard(args.shard);
   const only = onlyStudent(ctx, args, rules);
+  const isRegrade = args.regrade === true;
   const read = (): Promise<Submissions> =>
     readSubmissions(ctx.cwd, args.submissions, katas, {
-      designs: asSet,
+      designs: designs,
       only,
       encoding: args.encoding,
+      markedText: previous && !isRegrade ? (content) => markedText(previous, content) : undefined,
     });
   const { submissions, ignored, notes } = await read();
-  let designs: readonly ClassDesign[] = asSet;
-  if (edition === undefined)
-    designs = (only === undefined ? inCommonEdition : inStudentsEditions)(ctx, asSet, submissions);
-  else if (only !== undefined && args.edition === undefined && previous !== undefined)
-    designs = inStoredEditions(asSet, previous);
   if (katas.length > 0)
     await requireSandbox(ctx, katas, results.path, args.withoutBubblewrap === true);
   for (const kata of katas)
@@ -90,7 +84,6 @@ export async function run(ctx: CliContext, args: Args): Promise<ExitCode> {
     previous?.freshSeed ??
     (only === undefined ? seedOfClass(submissions) : randomInt(2 ** 31));
   const hasBudgets = args.budget !== false;
-  const isRegrade = args.regrade === true;
   const {
     tasks: allTasks,
     sheets: allSheets,
@@ -100,7 +93,6 @@ export async function run(ctx: CliContext, args: Args): Promise<ExitCode> {
     formatVersion: 1,
     freshSeed,
     hasBudgets,
-    designEdition: edition ?? settledEdition(plan),
     ...plan,
     earlierTasks: earlierTasksAfter(previous, plan.katas, isRegrade),
     ignored,
@@ -135,7 +127,7 @@ export async function run(ctx: CliContext, args: Args): Promise<ExitCode> {
   });
   await warnOfChanges(ctx, submissions, read);
   if (args.shard !== undefined) return endShard(ctx, args, results, tasks, sheets);
-  if (only === undefined) await addAutograders(ctx, results.path, state);
+  if (only === undefined) await addAutograder(ctx, results.path, state);
   return writeResults(ctx, results, state, {
     isJson: args.json === true,
     showsReports: only !== undefined,

@@ -1,17 +1,15 @@
 import { resolve } from "node:path";
 import {
   hasZone,
-  isEncoding,
   isWrittenIn,
   localZone,
   readRoster,
   type Rules,
   toIso,
 } from "../../../../graders/class/index.ts";
-import { KataError, requireOneOf } from "../../../../graders/model/index.ts";
+import { decodeText, KataError, requireOneOf } from "../../../../graders/model/index.ts";
 import type { CliContext } from "../../../context.ts";
 import type { ArgsOf } from "../args-of.ts";
-import { CLASSROOM_IS_GONE } from "./platforms/platforms.ts";
 import type { CLASS_REPORT } from "./usage.ts";
 
 const FORMATS = ["moodle", "canvas", "gradescope"] as const;
@@ -41,11 +39,8 @@ export function readRules(
   const readDue = (text: string): string =>
     (hasZone(text) ? toIso(text) : undefined) ??
     refuse("--due", text, "give a date, a time and a zone, such as 2026-12-18T23:59Z");
-  const readFormat = (name: string): NonNullable<Rules["formats"]>[number] => {
-    if (name !== "github-classroom") return requireOneOf(command, "--format", name, FORMATS);
-    ctx.stderr.write(`${CLASSROOM_IS_GONE}\n`);
-    return name;
-  };
+  const readFormat = (name: string): (typeof FORMATS)[number] =>
+    requireOneOf(command, "--format", name, FORMATS);
   const slugs = katas.map(({ slug }) => slug);
   const due = args.due === undefined ? before.due : readDue(args.due);
   const rules: Rules = {
@@ -65,4 +60,13 @@ export function readRules(
 function zoneOfDays(due: string | undefined): string | undefined {
   const zone = localZone();
   return due === undefined || isWrittenIn(zone, due) ? zone : undefined;
+}
+
+function isEncoding(name: string): boolean {
+  try {
+    decodeText(Uint8Array.of(), name);
+    return true;
+  } catch {
+    return false;
+  }
 }

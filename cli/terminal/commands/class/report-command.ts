@@ -8,7 +8,7 @@ import {
 import { type ExitCode, KataError } from "../../../../graders/model/index.ts";
 import type { CliContext } from "../../../context.ts";
 import type { ArgsOf } from "../args-of.ts";
-import { addAutograders } from "./platforms/add-autograders.ts";
+import { addAutograder } from "./platforms/add-autograder.ts";
 import { readRules } from "./read-rules.ts";
 import { writeResults } from "./report/write-results.ts";
 import type { CLASS_REPORT } from "./usage.ts";
@@ -29,6 +29,6 @@ export async function run(ctx: CliContext, args: ArgsOf<typeof CLASS_REPORT>): P
   const state = { ...graded, rules: readRules(ctx, args, COMMAND, graded.katas, graded.rules) };
   results.writeState(state);
   mergeShards(state, [first, ...others], results);
-  if (args.format !== undefined) await addAutograders(ctx, results.path, state);
+  if (args.format !== undefined) await addAutograder(ctx, results.path, state);
   return writeResults(ctx, results, state, { isJson: args.json === true });
 }

@@ -4,8 +4,8 @@ import { EXIT, type ExitCode, KataError, requireOneOf } from "../../../../grader
 import type { CliContext } from "../../../context.ts";
 import type { ArgsOf } from "../args-of.ts";
 import { classTasks } from "./class-tasks.ts";
-import { CLASSROOM_IS_GONE, PLATFORMS } from "./platforms/platforms.ts";
-import { editionOfAutograder, writeAutograder } from "./platforms/write-autograder.ts";
+import { PLATFORMS } from "./platforms/platforms.ts";
+import { writeAutograder } from "./platforms/write-autograder.ts";
 import { readRules } from "./read-rules.ts";
 import type { CLASS_SETUP } from "./usage.ts";
 
@@ -15,19 +15,14 @@ const OFFERED = ["gradescope", "github-actions", "student-repo"] as const;
 /** Writes a platform's autograder, before there are any submissions. */
 export async function run(ctx: CliContext, args: ArgsOf<typeof CLASS_SETUP>): Promise<ExitCode> {
   const { freshSeed } = args;
-  const platform =
-    args.platform === "github-classroom"
-      ? args.platform
-      : requireOneOf(command, command, args.platform, OFFERED);
-  if (platform === "github-classroom") ctx.stderr.write(`${CLASSROOM_IS_GONE}\n`);
+  const platform = requireOneOf(command, command, args.platform, OFFERED);
   const { due, latePenalty } = readRules(ctx, args, command, []);
   if (PLATFORMS[platform].isReadByStudents && due !== undefined) {
     const why = "a student's workflow applies no late rules; give them to kata class grade";
     throw new KataError("bad-option", { option: "--due", value: due, why, command });
   }
   const dir = resolve(ctx.cwd, args.out ?? platform);
-  const edition = args.edition ?? editionOfAutograder(platform, dir);
-  const tasks = await classTasks(ctx, { ...args, edition }, command);
+  const tasks = await classTasks(ctx, args, command);
   const steps = await writeAutograder(ctx, {
     platform,
     ...tasks,

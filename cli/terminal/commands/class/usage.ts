@@ -1,6 +1,5 @@
 import { integerFrom } from "../integer-from.ts";
 import { collect, JSON_OPTION, type Usage } from "../usage.ts";
-import { NEWEST_EDITION } from "../../../../graders/designs/index.ts";
 
 const KATAS = {
   flags: "--katas <slugs>",
@@ -17,11 +16,6 @@ const DESIGNS = [
     parse: collect,
   },
 ] as const;
-const EDITION = {
-  flags: "--edition <number>",
-  help: "of the design rules (default: the class's so far, or else the newest)",
-  parse: integerFrom("class grade", "--edition", { min: 1, max: NEWEST_EDITION.number }),
-} as const;
 const OUT = {
   flags: "--out <folder>",
   help: "where to write (default: results, or the platform's name with setup)",
@@ -72,10 +66,6 @@ export const CLASS_GRADE = {
     KATAS,
     ...DESIGNS,
     {
-      ...EDITION,
-      help: "of the design rules (default: the class's so far, or else that of most worksheets)",
-    },
-    {
       flags: "--rulings <file>",
       help: "your overrides for worksheets, from worksheet grade --rulings",
     },
@@ -117,7 +107,7 @@ export const CLASS_SETUP = {
   name: "setup",
   positional: "<platform>",
   summary: "write an autograder for gradescope, github-actions or student-repo",
-  options: [KATAS, ...DESIGNS, EDITION, OUT, FRESH_SEED, ...LATE_RULES, JSON_OPTION],
+  options: [KATAS, ...DESIGNS, OUT, FRESH_SEED, ...LATE_RULES, JSON_OPTION],
   examples: [
     "kata class setup gradescope --katas lru-cache,bloom-filter",
     "kata class setup github-actions --katas lru-cache --out ../grading",

@@ -5,13 +5,12 @@ import {
   hasChoices,
   type OpenQuestion,
   parseWorksheet,
-  readWorksheetText,
   statementOf,
   withEdits,
 } from "../../../../graders/designs/index.ts";
 import { cannotWrite, replaceChosenFile } from "../../../../graders/files/index.ts";
 import { withoutControls } from "../../../../graders/model/index.ts";
-import { replayWorksheet } from "../../../../graders/worksheets/index.ts";
+import { replayWorksheet, readWorksheetText } from "../../../../graders/worksheets/index.ts";
 import type { CliContext } from "../../../context.ts";
 import { wrap } from "../../../ui/text/wrap.ts";
 import { challengeOf } from "../../../ui/worksheet/next-step.ts";

@@ -4,7 +4,6 @@ import {
   addRulings,
   hasChoices,
   openSystem,
-  readWorksheetFile,
   type Ruling,
   rulingsFile,
   type WorksheetReport,
@@ -13,7 +12,7 @@ import { isFile, pathFrom } from "../../../../graders/files/index.ts";
 import { EXIT, type ExitCode, KataError } from "../../../../graders/model/index.ts";
 import { findWorkspace } from "../../../../graders/records/index.ts";
 import { recordAnswerSeen, recordSheet } from "../../../../graders/study/index.ts";
-import { withBasesOfPasses } from "../../../../graders/worksheets/index.ts";
+import { withBasesOfPasses, readWorksheetFile } from "../../../../graders/worksheets/index.ts";
 import type { CliContext } from "../../../context.ts";
 import { locateSheet, isOwnSheet } from "./locate-sheet.ts";
 import { printGrade } from "./print-grade.ts";
@@ -34,15 +33,10 @@ export async function run(ctx: CliContext, args: GradeArgs): Promise<ExitCode> {
     const { gradeLevel } = await import("./play-level.ts");
     return gradeLevel(ctx, system, worksheet.front.stage, file, args.json);
   }
-  if (args.upgrade === true) {
-    const { upgradeFile } = await import("./upgrade-file.ts");
-    return run(ctx, { ...args, file: upgradeFile(ctx, system, worksheet, file), upgrade: false });
-  }
 
   const groupFile = locateRulings(ctx.cwd, args);
   const grader = await createSheetGrader(ctx, args, { system, file, shown, groupFile });
   let report = grader.grade(worksheet);
-  requireEdition(args.edition, report, shown);
 
   const newRulings = rulingsFromOptions(ctx, args, worksheet, report);
   if (newRulings.length > 0) {
@@ -89,17 +83,6 @@ function exitCodeOf(report: WorksheetReport): ExitCode {
 
 function canPrompt(ctx: CliContext, args: GradeArgs): boolean {
   return ctx.isTty && process.stdin.isTTY && args.json !== true && args.replay === undefined;
-}
-
-/** Refuses `--edition` if the worksheet's format cannot be graded in that edition. */
-function requireEdition(edition: number | undefined, report: WorksheetReport, shown: string): void {
-  if (edition === undefined || edition === report.edition) return;
-  throw new KataError("bad-option", {
-    option: "--edition",
-    value: `${edition}`,
-    why: `${shown} has an older format, which only the first edition can grade; its author can add --upgrade, or begin a new worksheet`,
-    command: "worksheet grade",
-  });
 }
 
 /** Saves overrides in the group's file, or else beside the worksheet. */

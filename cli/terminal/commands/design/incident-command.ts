@@ -1,10 +1,9 @@
 import { join } from "node:path";
-import { playWorksheet } from "../../../../graders/worksheets/index.ts";
+import { playWorksheet, readWorksheetFile } from "../../../../graders/worksheets/index.ts";
 import {
   INCIDENT_EVENTS,
   openSystem,
   readOverrides,
-  readWorksheetFile,
   withTexts,
 } from "../../../../graders/designs/index.ts";
 import {
@@ -57,8 +56,6 @@ export async function run(
   const steps: NextSteps = {
     frontEnd: "terminal",
     seeWhatIsLeft: `See what is left to do: kata worksheet grade ${shellWord(shown)}`,
-    upgrade: `Adopt the newest rules: kata worksheet grade ${shellWord(shown)} --upgrade`,
-    startOver: `Start a new worksheet: kata worksheet ${system.slug} --out <file>`,
     option: (name) => `--${name}`,
   };
   if ("obstacle" in playing) {
@@ -72,8 +69,7 @@ export async function run(
     reason: obstacle.kind,
     ...obstacleText(obstacle, steps),
   }));
-  const reached =
-    played.every((it) => it.reached) && skipped.every((it) => it.reason !== "needsSize");
+  const reached = played.every((it) => it.reached);
   if (args.json === true) {
     const report = { kataVersion: packageVersion(), file, system: system.slug, reached };
     ctx.stdout.write(`${jsonOf({ ...report, incidents: played, skipped })}\n`);

@@ -3,7 +3,6 @@ import {
   LESSONS,
   outlineOf,
   readWalkThroughFile,
-  readWorksheetText,
   type System,
   withTexts,
   type WorksheetReport,
@@ -14,8 +13,9 @@ import { findWorkspace } from "../../../../graders/records/index.ts";
 import { SKILLS } from "../../../../graders/study/index.ts";
 import {
   type Challenge,
-  challengeGuides,
+  challengesOf,
   withChallengeNote,
+  readWorksheetText,
 } from "../../../../graders/worksheets/index.ts";
 import type { CliContext } from "../../../context.ts";
 import { wrap } from "../../../ui/text/wrap.ts";
@@ -33,7 +33,7 @@ export function learnChallenge(
   file: string | undefined,
   isJson = false,
 ): string {
-  const challenges = challengeGuides(system, report);
+  const challenges = challengesOf(system.design);
   const ids = challenges.map((it) => it.id);
   if (ids.length === 0) {
     const why = "a worksheet with one drawn diagram has no challenges; begin a new worksheet";

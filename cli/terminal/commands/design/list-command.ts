@@ -8,6 +8,7 @@ import {
 } from "../../../../graders/designs/index.ts";
 import { readInput, screenDesignFiles } from "../../../../graders/files/index.ts";
 import {
+  decodeText,
   EXIT,
   type ExitCode,
   KataError,
@@ -117,7 +118,7 @@ async function skim(
   { slug, file }: SystemSource,
 ): Promise<{ title?: unknown; level?: unknown; estimates?: object }> {
   try {
-    return { ...(JSON.parse(readInput(file, MAX_BYTES.definition).toString()) as object) };
+    return { ...(JSON.parse(decodeText(readInput(file, MAX_BYTES.definition))) as object) };
   } catch {
     return openSystem(workspace, slug);
   }

@@ -39,24 +39,6 @@ test("a hint is shown on request, and counts as help", async () => {
   expect(readWalkThroughLog(process, user.dir)).toMatchObject([{ kind: "helped" }]);
 });
 
-test("a level is graded in the edition that it was begun in", async () => {
-  const user = new Candidate();
-  const args = ["worksheet", "walk-through", "twitter", "--stage", "6", "--fix", "--json"];
-  const { file } = JSON.parse(await user.kata(...args)) as { file: string };
-  // Edition 4 assumes that the fan-out skips celebrities, and edition 5 asks.
-  const fixed = readFileSync(file, "utf8")
-    .replace(/.*write feeds/, "Fan-out->>Feed cache: write celebrityTweets\n$&")
-    .replace(/.*read feeds/, "Feed service->>Feed cache: read celebrityTweets\n$&")
-    .replace(/.*read feeds/, "Feed service->>Follows DB: read follows\n$&");
-  const exitCodeOf = (sheet: string) => {
-    writeFileSync(file, sheet);
-    return runCommandLine(user.context(), ["grade", file]);
-  };
-  expect(fixed).toContain("edition: 5");
-  expect(await exitCodeOf(fixed)).toBe(1);
-  expect(await exitCodeOf(fixed.replace("edition: 5", "edition: 4"))).toBe(0);
-});
-
 test("--json lists what a level's design must keep doing under the released name, duties", async () => {
   const args = ["worksheet", "walk-through", "url-shortener", "--stage", "1", "--json"];
   expect(JSON.parse(await new Candidate().kata(...args))).toHaveProperty(

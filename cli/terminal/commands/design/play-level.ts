@@ -5,7 +5,6 @@ import {
   type Level,
   type LevelVerdict,
   parseWorksheet,
-  readWorksheetText,
   type WalkThroughStage,
   type System,
   textOf,
@@ -25,7 +24,11 @@ import {
   readWalkThroughLog,
   type WalkThroughAction,
 } from "../../../../graders/study/index.ts";
-import { openWalkThrough, sheetSubject } from "../../../../graders/worksheets/index.ts";
+import {
+  openWalkThrough,
+  sheetSubject,
+  readWorksheetText,
+} from "../../../../graders/worksheets/index.ts";
 import type { CliContext } from "../../../context.ts";
 import { renderMarkdown } from "../../../ui/text/markdown.ts";
 import { withFigureTexts } from "../../../ui/figures/with-figure-texts.ts";
@@ -68,7 +71,7 @@ export function writeLevel(
   return EXIT.ok;
 }
 
-/** Grades a worksheet by its level's goals alone, in the edition that it states. @throws KataError `worksheet-unreadable` */
+/** Grades a worksheet by its level's goals alone. @throws KataError `worksheet-unreadable` */
 export function gradeLevel(
   ctx: CliContext,
   system: System,
@@ -78,8 +81,7 @@ export function gradeLevel(
 ): ExitCode {
   const shown = pathFrom(ctx.cwd, file);
   const sheet = readWorksheetText(file, shown);
-  const edition = parseWorksheet(sheet).front?.edition;
-  const { stages = [] } = openWalkThrough(findWorkspace(ctx.cwd), system, edition) ?? {};
+  const { stages = [] } = openWalkThrough(findWorkspace(ctx.cwd), system) ?? {};
   const at = stages.findIndex(({ id }) => id === stage);
   const { level, title } = stages[at] ?? {};
   if (level === undefined)
@@ -124,7 +126,6 @@ function levelFile({ cwd }: CliContext, { slug }: System, stage: string): string
 /** Judges a worksheet with the level's own assumptions, ignoring those in the learner's copy. */
 function judge(system: System, level: Level, sheet: string): LevelVerdict {
   const subject = sheetSubject(system, parseWorksheet(level.sheet));
-  if (subject === undefined) throw new KataError("no-walk-through", { slug: system.slug });
   return judgeLevel(subject, level, sheet);
 }
 

@@ -1,6 +1,5 @@
 import {
   basicsOf,
-  ENGLISH_FORMAT,
   withTexts,
   type Worksheet,
   type WorksheetReport,
@@ -8,23 +7,18 @@ import {
 import { pathFrom, shellWord } from "../../../../graders/files/index.ts";
 import { packageVersion } from "../../../../graders/katas/index.ts";
 import {
-  adviseOnEdition,
   blockedRunsOfWorksheet,
   failedIncidentsOf,
-  hasTypedSteps,
   replayWorksheet,
   reviewWorksheet,
 } from "../../../../graders/worksheets/index.ts";
 import type { CliContext } from "../../../context.ts";
 import { writePage } from "../../../ui/page/write-page.ts";
 import { replaysText } from "../../../ui/worksheet/replays-text.ts";
-import { hasScore } from "../../../ui/worksheet/report-summary.ts";
 import { worksheetText } from "../../../ui/worksheet/worksheet-text.ts";
 import { selectRuns } from "./select-runs.ts";
 import type { GradeArgs, SheetGrader } from "./sheet-grader.ts";
 
-const UPGRADE_OFFER =
-  "This older worksheet is read as English, which kata can misread. For a copy with typed steps and stricter rules, add --upgrade";
 const REVIEWER_OFFER = "To have an assistant judge your reasoning, paste into it what this prints:";
 
 /** Prints a worksheet's grade as JSON, as replays or as a report. With `--html`, it also writes a page. */
@@ -38,16 +32,10 @@ export async function printGrade(
   const { system, file, shown } = grader;
   const options = grader.options();
   const isBrief = args.all !== true && !grader.revealsAnswer;
-  // Advice costs a second grade, and a brief report without a score leaves it out.
-  const showsAdvice = args.json === true || args.html !== undefined || !isBrief || hasScore(report);
-  const advice =
-    showsAdvice && args.edition === undefined
-      ? adviseOnEdition(system, worksheet, report, options)
-      : null;
   const review = reviewWorksheet(system, worksheet, report, options.set);
   const replays = replayWorksheet(system, worksheet, report, options.set);
   const incidents = failedIncidentsOf(system, worksheet, report, options.set);
-  const extras = { review, advice, replays, incidents };
+  const extras = { review, replays, incidents };
   const blockedRuns =
     args.replay === undefined
       ? undefined
@@ -66,7 +54,6 @@ export async function printGrade(
       ...report,
       ...review,
       basics,
-      advice,
       replays,
       blockedRuns,
     };
@@ -75,7 +62,9 @@ export async function printGrade(
     const runs = [...selectRuns(args.replay, report, replays), ...(blockedRuns ?? [])];
     ctx.stdout.write(replaysText(runs, ctx.columns, args.replay === "all"));
   } else {
-    const offers = offersFor(grader, worksheet, report);
+    const offers = report.reached
+      ? [REVIEWER_OFFER, `kata worksheet ${shellWord(shown)} --for reviewer`]
+      : [];
     ctx.stdout.write(worksheetText(report, shown, ctx, { ...extras, isBrief, offers }));
   }
 
@@ -83,18 +72,4 @@ export async function printGrade(
   const { reportPage } = await import("../../../ui/worksheet/report-page.tsx");
   const html = reportPage(report, worksheet, { ...args, file: shown }, extras);
   ctx.stderr.write(`Wrote ${pathFrom(ctx.cwd, writePage(ctx.cwd, args.html, html))}\n`);
-}
-
-/** The next steps that end a report: to upgrade an old worksheet, and to have a passing design reviewed. */
-function offersFor(
-  { system, shown }: SheetGrader,
-  worksheet: Worksheet,
-  report: WorksheetReport,
-): string[] {
-  const offers: string[] = [];
-  if (worksheet.front?.format === ENGLISH_FORMAT && hasTypedSteps(system.design))
-    offers.push(UPGRADE_OFFER);
-  if (report.reached)
-    offers.push(REVIEWER_OFFER, `kata worksheet ${shellWord(shown)} --for reviewer`);
-  return offers;
 }

@@ -1,10 +1,11 @@
 import { existsSync } from "node:fs";
 import { dirname } from "node:path";
-import { openSystem, readWorksheetFile } from "../../../../graders/designs/index.ts";
+import { openSystem } from "../../../../graders/designs/index.ts";
 import { interviewFolder, readSheetFile } from "../../../../graders/rounds/index.ts";
 import type { CliContext } from "../../../context.ts";
 import { reviewRequest } from "../../../workspace/designs/review-request.ts";
 import { openSession } from "../../../workspace/rounds/design/open-session.ts";
+import { readWorksheetFile } from "../../../../graders/worksheets/index.ts";
 
 /**
  * Builds the request to review a worksheet file. For a mock interview's worksheet, it includes the transcript.

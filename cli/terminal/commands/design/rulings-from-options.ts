@@ -26,17 +26,13 @@ export function rulingsFromOptions(
   const login = ctx.env["USER"] ?? ctx.env["LOGNAME"] ?? ctx.env["USERNAME"];
   // A group's override needs its reviewer's name. A dispute on the user's own worksheet does not.
   const reviewer = by ?? login ?? (groupFile === undefined ? "the author" : "");
-  const hits = [
-    ...(report.hints?.requirements.hits ?? []),
-    ...(report.hints?.reasoning.hits ?? []),
-  ];
   const { design } = report;
-  const challenges = design?.challenges.map(({ id, state }) => ({
+  const challenges = design.challenges.map(({ id, state }) => ({
     id: challengeItemId(id),
     state,
     line: challengeLine(worksheet, design, id),
   }));
-  const points = [...(challenges ?? []), ...report.expectations, ...hits];
+  const points = [...challenges, ...report.expectations];
 
   const rule = (ruling: Ruling["ruling"], given: string): Ruling => {
     const badOption = (why: string): KataError =>
@@ -49,24 +45,19 @@ export function rulingsFromOptions(
     const [target = "", reason = ""] = given.split(/:(.*)/s).map((it) => it.trim());
     const [written = "", named] = target.split("=");
     // Also accepts a challenge's ID without its prefix, which is how a report prints it.
-    const id = challenges?.find((it) => it.id === challengeItemId(written))?.id ?? written;
+    const id = challenges.find((it) => it.id === challengeItemId(written))?.id ?? written;
     const point = points.find((it) => it.id === id);
     if (point === undefined) {
-      if (report.hints === null && /^(?:requirements|decisions|bottlenecks)\./.test(id))
-        throw badOption("with --no-hints there is no checklist to accept or reject");
       throw notOneOf("worksheet grade", `--${ruling}`, given, suggestedIds(id, points));
     }
     const lines = linesFor(worksheet, id);
     const line = named === undefined ? point.line : Number(named);
     const text = lines.find((it) => it.line === line)?.text;
-    // A checklist point needs no line, because it may have been made aloud. Any other override needs one.
-    const isSpoken =
-      named === undefined && groupFile === undefined && hits.some((it) => it.id === id);
-    if (text === undefined && !isSpoken) {
+    if (text === undefined) {
       const [first, last] = [lines[0]?.line, lines.at(-1)?.line];
       if (first === undefined) throw badOption("nothing is written in that part of the worksheet");
       const nameLine = `name a line with text in that part, ${first} to ${last}: ${id}=${first}`;
-      const isPassed = challenges?.find((it) => it.id === id)?.state === "passed";
+      const isPassed = challenges.find((it) => it.id === id)?.state === "passed";
       throw badOption(
         isPassed ? `that challenge passes. To override it anyway, ${nameLine}` : nameLine,
       );
@@ -79,7 +70,8 @@ export function rulingsFromOptions(
       by: reviewer,
       at,
       ...(reason !== "" && { reason }),
-      ...(text === undefined ? {} : { text, system: report.system }),
+      text,
+      system: report.system,
     };
   };
 

@@ -53,10 +53,8 @@ export async function createSheetGrader(
   const options = (): GradeOptions => {
     const groupRulings = groupFile === undefined ? [] : readRulings(groupFile);
     return {
-      hints: args.hints !== false,
       reveal: revealsAnswer,
       threshold: args.threshold ?? PASS_MARK_PERCENT,
-      edition: args.edition,
       set: readOverrides(system, { cwd: ctx.cwd, set: args.set ?? [] }),
       // The group's overrides come last, so they win over the author's own.
       rulings: [

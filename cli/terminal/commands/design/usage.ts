@@ -1,8 +1,4 @@
-import {
-  MAX_EVENT_SECONDS,
-  NEWEST_EDITION,
-  PASS_MARK_PERCENT,
-} from "../../../../graders/designs/index.ts";
+import { MAX_EVENT_SECONDS, PASS_MARK_PERCENT } from "../../../../graders/designs/index.ts";
 import { KataError } from "../../../../graders/model/index.ts";
 import { integerFrom } from "../integer-from.ts";
 import { collect, JSON_OPTION, SET_OPTION, type Usage } from "../usage.ts";
@@ -26,11 +22,6 @@ export const WORKSHEET = {
     { flags: "--out <file>", help: "write it there instead of in worksheets/; - prints it" },
     { flags: "--hints", help: "add formulas, more estimates and hints for drawing" },
     { flags: "--binary", help: "print KiB, MiB, ... instead of KB, MB, ..." },
-    {
-      flags: "--edition <number>",
-      help: "an earlier edition of the rules, for a class or a group",
-      parse: integerFrom("worksheet", "--edition", { min: 1, max: NEWEST_EDITION.number }),
-    },
     {
       flags: "--level <level>",
       help: "for an interviewer: mid, senior (default) or staff",
@@ -103,16 +94,6 @@ export const WORKSHEET_GRADE = {
       help: "show the broken and blocked runs of a challenge, a line, or all",
     },
     {
-      flags: "--upgrade",
-      help: "adopt the newest rules; a worksheet with steps in English is copied first",
-    },
-    {
-      flags: "--edition <number>",
-      help: "grade by this edition of the rules, whichever the worksheet states",
-      parse: integerFrom("worksheet grade", "--edition", { min: 1, max: NEWEST_EDITION.number }),
-    },
-    { flags: "--no-hints", help: "on a worksheet with one diagram, skip the checklist for prose" },
-    {
       flags: "--threshold <percent>",
       help: `the passing percentage, not counting skipped optional parts (default: ${PASS_MARK_PERCENT})`,
       parse: integerFrom("worksheet grade", "--threshold", { min: 0, max: 100 }),
@@ -120,7 +101,7 @@ export const WORKSHEET_GRADE = {
     SET_OPTION,
     {
       flags: "--accept <id=line>",
-      help: 'dispute a point, citing a line, as in "api.postTweet=119: your reason"; saved next to the file',
+      help: 'dispute a point, citing a line, as in "api.postTweet=117: your reason"; saved next to the file',
       parse: collect,
     },
     { flags: "--reject <id>", help: "withhold credit for a point", parse: collect },
@@ -137,7 +118,7 @@ export const WORKSHEET_GRADE = {
   ],
   examples: [
     "kata worksheet grade worksheets/twitter.md",
-    "kata worksheet grade twitter --accept api.postTweet=119",
+    "kata worksheet grade twitter --accept api.postTweet=117",
   ],
 } as const satisfies Usage;
 

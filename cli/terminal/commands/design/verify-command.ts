@@ -72,7 +72,7 @@ function updateEditorHelp(ctx: CliContext, definition: string): void {
 /** Lists what was checked, for a design problem without findings. */
 function verifiedText(
   definition: string,
-  { estimates, wrongWorksheets, salad }: SystemVerification,
+  { estimates, wrongWorksheets }: SystemVerification,
 ): string {
   const written = countWrongFiles(definition);
   const drills = readFlawScript(definition).length;
@@ -81,7 +81,6 @@ function verifiedText(
     `${wrongWorksheets} wrong worksheets (${written} written by hand, ${wrongWorksheets - written} generated)`,
     ...(hasWalkThrough(definition) ? ["the walk-through"] : []),
     ...(drills > 0 ? [`${drills} ${plural(drills, "flaw drill")}`] : []),
-    ...(salad > 0 ? [`keyword stuffing ${Math.round(salad * 100)} %`] : []),
   ].join(", ");
 }
 

@@ -72,7 +72,6 @@ export async function run(
     variant: createVariant(system, overrides),
     prefix: args.binary === true ? "binary" : system.conventions.prefix,
     hints: args.hints === true,
-    edition: args.edition,
     katas: await kataRows(ctx, system),
   };
   const text =

@@ -74,7 +74,7 @@ test("a long weak point continues in the next row, so that the table fits", () =
     latencies: [],
     notes: [],
   };
-  const design = { system: "twitter", edition: 5, standings: [standing], identical: [] };
+  const design = { system: "twitter", standings: [standing], identical: [] };
   const group = { ...groupOf([]), designs: [design] } as never;
   const rowsAt = (columns: number) =>
     compareText(group, { color: false, columns }, false).split("\n\n")[0]!.split("\n").slice(3);

@@ -41,19 +41,17 @@ export async function run(ctx: CliContext, args: Args): Promise<ExitCode> {
     previous === undefined || args.withdraw ? chosen : await collectChosen(ctx, args, previous);
   const written = writeShare(ctx, work, { ...args, as });
   for (const omission of omissions) ctx.stderr.write(`${omission}\n`);
-  const shown = written.files.map((file) => pathFrom(ctx.cwd, file));
+  const shown = pathFrom(ctx.cwd, written.file);
   const lines = [
-    `Wrote ${shown.join(" and ")}: ${contentsText(work)}.`,
+    `Wrote ${shown}: ${contentsText(work)}.`,
     ...(args.withdraw
       ? withdrawnLines(previous, work)
       : [...keptLines(chosen.work, work), ...unsharedLines(work, drawn, args)]),
   ];
   if (args.to === undefined) {
     lines.push(
-      shown.length === 1
-        ? "Send that file to the others. They can drop it on the app's Group page."
-        : "Send both files to the others. To get one file instead, delete both and share again.",
-      `Compare: kata group compare ${shown.map(shellWord).join(" ")} <their files>`,
+      "Send that file to the others. They can drop it on the app's Group page.",
+      `Compare: kata group compare ${shellWord(shown)} <their files>`,
     );
   } else {
     warnIfDamaged(ctx, () => rememberFolder(workspace, written));

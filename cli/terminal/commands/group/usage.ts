@@ -1,6 +1,4 @@
 import { JSON_OPTION, type Usage } from "../usage.ts";
-import { NEWEST_EDITION } from "../../../../graders/designs/index.ts";
-import { integerFrom } from "../integer-from.ts";
 
 export const GROUP = {
   name: "group",
@@ -17,13 +15,7 @@ export const INIT = {
   name: "init",
   positional: "<dir>",
   summary: "prepare a folder in which a group shares its work",
-  options: [
-    {
-      flags: "--edition <number>",
-      help: "of the design rules (default: the group's so far, that of most shared worksheets, or the newest)",
-      parse: integerFrom("group init", "--edition", { min: 1, max: NEWEST_EDITION.number }),
-    },
-  ],
+  options: [],
   examples: ["kata group init ../our-group"],
 } as const satisfies Usage;
 

@@ -6,7 +6,7 @@ const ctx = createContext(process);
 
 test.each([
   ["manual/glossary", "/manual/glossary"],
-  ["docs/reference/figures.md", "/manual/authoring/placeholders"],
+  ["docs/authoring/placeholders.md", "/manual/authoring/placeholders"],
   ["lru-cache", "/katas/lru-cache"],
   ["twitter", "/designs/twitter"],
   ["twitter/round", "/designs/twitter/round"],

@@ -5,7 +5,6 @@ import { DRILL_KINDS, readDrillAnswers } from "../../../../graders/study/index.t
 import type { CliContext } from "../../../context.ts";
 import { manualFiles } from "../../../workspace/adapter/reading/manual-files.ts";
 import { ADDRESS } from "../../../workspace/api/addresses.ts";
-import { movedTo } from "../../../workspace/api/moved-pages.ts";
 import { appPages } from "../../dialogues/app-pages.ts";
 
 /**
@@ -33,12 +32,10 @@ export async function findPage(ctx: CliContext, name: string): Promise<string> {
   throw new KataError("unknown-page", { name, next });
 }
 
-/** The address of `manual/guide/plan`, or of a page's path in any release, such as `docs/glossary.md`. */
+/** The address of `manual/guide/plan`, or of a page's path, such as `docs/glossary.md`. */
 function manualAddress(name: string): string | undefined {
   const [, page] = /^(?:manual|docs)\/([\w/-]+)(?:\.md)?$/.exec(name) ?? [];
-  if (page === undefined) return undefined;
-  const place = manualFiles().has(page) ? page : movedTo(page);
-  return place === undefined ? undefined : ADDRESS.manualPage(place);
+  return page !== undefined && manualFiles().has(page) ? ADDRESS.manualPage(page) : undefined;
 }
 
 /** Whether the address is a drill's. Drills are looked up separately, because `appPages` cannot list so many. */

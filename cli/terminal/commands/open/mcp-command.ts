@@ -1,19 +1,20 @@
 import { once } from "node:events";
 import { existsSync } from "node:fs";
 import { isAbsolute, resolve, sep } from "node:path";
-import { serveStdio } from "@modelcontextprotocol/server/stdio";
+import { serveStdio, StdioServerTransport } from "@modelcontextprotocol/server/stdio";
 import { canonicalPath } from "../../../../graders/files/index.ts";
 import { EXIT, type ExitCode, KataError } from "../../../../graders/model/index.ts";
 import { resolvePacks } from "../../../../graders/records/index.ts";
 import type { CliContext } from "../../../context.ts";
 import { createServer } from "../../../mcp/create-server.ts";
-import { LineTransport } from "../../../mcp/protocol/line-transport.ts";
 import { typedPath } from "../../../workspace/typed-path.ts";
 import { untilInterrupted } from "../../io/interrupt.ts";
 import { localWorkspace } from "../../../workspace/adapter/local-workspace.ts";
 import type { ArgsOf } from "../args-of.ts";
 import { clientSetup } from "./client-setup.ts";
 import type { MCP } from "./usage.ts";
+
+const MAX_MESSAGE_BYTES = 10 * 2 ** 20;
 
 /** Serves a workspace on stdin and stdout, until the client closes stdin. @throws KataError `bad-option` */
 export async function run(
@@ -30,18 +31,22 @@ export async function run(
     // Redirects ordinary output to stderr, because stdout carries the protocol.
     const workspace = localWorkspace({ ...ctx, stdout: ctx.stderr }, closing.signal);
     const running = new Set<Promise<unknown>>();
+    const transport = new StdioServerTransport(process.stdin, process.stdout, {
+      maxBufferSize: MAX_MESSAGE_BYTES,
+    });
     const server = serveStdio(
       () => createServer({ workspace, now: () => ctx.now().getTime() }, running),
-      {
-        transport: new LineTransport(process.stdin, process.stdout),
-        onerror: ({ message }) => ctx.stderr.write(`${message}\n`),
-      },
+      { transport, onerror: ({ message }) => ctx.stderr.write(`${message}\n`) },
     );
-    await Promise.race([
-      once(process.stdin, "end"),
-      once(process.stdin, "close"),
-      once(interrupted, "abort"),
-    ]);
+    // The transport closes when stdin ends, when stdout breaks, and on a message that is too large.
+    const closed = new Promise<void>((done) => {
+      const { onclose } = transport;
+      transport.onclose = () => {
+        onclose?.();
+        done();
+      };
+    });
+    await Promise.race([closed, once(interrupted, "abort")]);
     closing.abort();
     await Promise.all(running);
     await server.close();

@@ -1,8 +1,18 @@
 import { createHash } from "node:crypto";
 import { basename, join, resolve } from "node:path";
 import { decodeWorksheet, findSystems } from "../../../../graders/designs/index.ts";
-import { describeFileError, isSamePath, readInput } from "../../../../graders/files/index.ts";
-import { KataError, MAX_BYTES, withoutControls } from "../../../../graders/model/index.ts";
+import {
+  badEncoding,
+  describeFileError,
+  isSamePath,
+  readInput,
+} from "../../../../graders/files/index.ts";
+import {
+  EncodingError,
+  KataError,
+  MAX_BYTES,
+  withoutControls,
+} from "../../../../graders/model/index.ts";
 import { findWorkspace } from "../../../../graders/records/index.ts";
 import { unpackSheet } from "../../../app/data/unpack-sheet.ts";
 import { systemOfReceived } from "../../../app/data/received-sheet.ts";
@@ -15,12 +25,12 @@ const ID_LENGTH = 12;
 
 /**
  * Opens the user's own worksheet for editing. Any other file is read once and shown as a copy.
- * @throws KataError `not-a-design`
+ * @throws KataError `not-a-design`, `bad-encoding`
  */
 export function openFile(ctx: CliContext, path: string): Target {
   const [file, workspace] = [resolve(ctx.cwd, path), findWorkspace(ctx.cwd)];
   try {
-    const text = readText(file);
+    const text = readText(file, path);
     const system = systemOfReceived(text, [...findSystems(workspace).keys()]);
     return isSamePath(file, join(workspace, "worksheets", `${system}.md`))
       ? { address: ADDRESS.design(system) }
@@ -51,10 +61,11 @@ export async function openLink(ctx: CliContext, link: string): Promise<Target> {
   }
 }
 
-function readText(file: string): string {
+function readText(file: string, path: string): string {
   try {
     return decodeWorksheet(readInput(file, MAX_BYTES.worksheetFile, MAX_BYTES.worksheet));
   } catch (error) {
+    if (error instanceof EncodingError) throw badEncoding(path, error);
     const isMissing = (error as NodeJS.ErrnoException).code === "ENOENT";
     throw new WorkspaceError({
       code: "not-a-design",

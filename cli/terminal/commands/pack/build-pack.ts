@@ -33,9 +33,7 @@ export async function buildPack(ctx: CliContext, args: ArgsOf<typeof PACK>): Pro
   const dir = resolve(ctx.cwd, args.out ?? `${namespace}-for-students`);
   const location = { namespace, dir: root, source: root, given: true, indexFile: undefined };
   const packs = [location, ...ctx.packs.filter((it) => it.namespace !== namespace)];
-  // A script only gets a warning, because releases up to 0.7.0 built such a pack.
-  const onUnfitText = ctx.isTty && args.json !== true ? "refuse" : "warn";
-  const fingerprint = await buildForStudents({ ...ctx, packs }, contents, dir, onUnfitText);
+  const fingerprint = await buildForStudents({ ...ctx, packs }, contents, dir, "refuse");
   // Uses only the folder's name, because the student's path to it will differ.
   const command = `kata pack add ${shellWord(basename(dir))} --fingerprint ${fingerprint}`;
   if (args.json === true) {

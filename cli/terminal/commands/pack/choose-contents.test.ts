@@ -62,9 +62,9 @@ async function coachesPack(name: string, chapter = "basics", kind = "data-struct
     choose: () => chooseContents(readPackContents(readPack(dir, dir)), dir),
     own: () =>
       readPackContents(readPack(dir, dir)).katas.find(({ slug }) => slug.endsWith("range-set"))!,
-    build({ isTty = false } = {}) {
+    build() {
       skipProof(dir, dir);
-      return kata(dir, "pack build --for students", isTty);
+      return kata(dir, "pack build --for students");
     },
   };
 }
@@ -124,7 +124,7 @@ test.for(["data-structure", "codec", "async", "simulation", "system"])(
     const hints = /## Hints[^]*?(?=## Follow)/.exec(pack.read(STATEMENT))?.[0] ?? "";
     pack.writeOwnKata();
     pack.write(STATEMENT, `${pack.read(STATEMENT)}\n${hints.replaceAll(" the ", "\nthe ")}`);
-    const { code, text } = await pack.build({ isTty: true });
+    const { code, text } = await pack.build();
     expect(code).toBe(4);
     expect(text).toMatch(/README.md:\d+: text of the example/);
     const files = filesUnder(pack.dir).filter((file) => /range-set/.test(dirname(file)));
@@ -145,7 +145,7 @@ test("a build keeps every file that the author has changed, and refuses a soluti
   pack.writeOwnKata();
   pack.edit("solutions/basics/range-set/NOTES.md", "A quota", "A set");
   pack.write(STATEMENT, `${pack.read(STATEMENT)}\n\`\`\`ts\n${RANGE_SET_SOLUTION}\`\`\`\n`);
-  expect(await pack.build({ isTty: true })).toMatchObject({
+  expect(await pack.build()).toMatchObject({
     code: 4,
     text: expect.stringMatching(/holds\s+a\s+solution/),
   });
@@ -247,14 +247,19 @@ test("students get the files that a kata imports or links to, unless they hold a
   ]);
 });
 
-test("as in 0.7.0, a script's build succeeds with the example's text or a solution in the statement", async () => {
+test("the copy for an autograder only warns of the example's text or a solution in the statement", async () => {
   const pack = await coachesPack("warned");
   pack.writeOwnKata();
   pack.deleteExample();
   pack.edit(STATEMENT, "## Contract", "How would several servers share one quota?\n\n## Contract");
   pack.write(STATEMENT, `${pack.read(STATEMENT)}\n\`\`\`ts\n${RANGE_SET_SOLUTION}\`\`\`\n`);
-  const { code, text } = await pack.build();
-  expect(code, text).toBe(0);
+  expect(await pack.build()).toMatchObject({ code: 4 });
+  let text = "";
+  const stderr = { write: (more: string) => (text += more) };
+  const base = { ...createContext(process), cwd: pack.dir, stderr };
+  const ctx = { ...base, packs: resolvePacks(base, [pack.dir]) };
+  const contents = readPackContents(readPack(pack.dir, pack.dir));
+  await buildForStudents(ctx, contents, `${pack.dir}-copy`, "warn");
   expect(text).toMatch(/Warning: .*README.md:\d+: text of the example/);
   expect(text).toMatch(/Warning: students can read .*README.md, and it is much like a solution/);
 });

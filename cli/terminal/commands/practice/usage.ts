@@ -214,28 +214,3 @@ export const MOCK = {
     "kata mock --format design --task uber --minutes 35 --plan",
   ],
 } as const satisfies Usage;
-
-export const INTERVIEW = {
-  name: "interview",
-  positional: "[problem]",
-  summary: "run a timed mock interview with a worksheet",
-  options: [
-    {
-      flags: "--minutes <n>",
-      help: "35, 45 (default), 60 or 90",
-      parse: integerFrom("interview", "--minutes", { min: 35, max: 90 }),
-    },
-    { flags: "--level <level>", help: "mid, senior (default) or staff" },
-    { flags: "--role <role>", help: "solo (default), interviewer or pair" },
-    SET_OPTION,
-    {
-      flags: "--seed <n>",
-      help: "seed for the follow-ups and the requirement change",
-      parse: integerFrom("interview", "--seed", { min: 0, max: 2 ** 31 - 1 }),
-    },
-    { flags: "--out <folder>", help: "keep the session there instead of in interviews/" },
-    { flags: "--plan", help: "only print the schedule" },
-    { flags: "--resume <folder>", help: "resume an interrupted session" },
-  ],
-  examples: [],
-} as const satisfies Usage;

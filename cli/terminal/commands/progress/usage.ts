@@ -107,10 +107,3 @@ export const HISTORY = {
   options: [{ flags: "--html <file>", help: "also write it as a page with plots" }, JSON_OPTION],
   examples: ["kata history", "kata history bloom-filter --html history.html"],
 } as const satisfies Usage;
-
-export const NEXT = {
-  name: "next",
-  summary: "name the next step",
-  options: [],
-  examples: [],
-} as const satisfies Usage;

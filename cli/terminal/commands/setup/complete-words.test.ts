@@ -30,7 +30,7 @@ test("katas and properties where the command takes one", () => {
   expect(complete("grade", "bloom-filter", "")).toEqual([]);
   expect(complete("show", "acme/")).toEqual(["acme/rate-gate"]);
   expect(complete("author", "verify", "bloom-filter", "l")).toEqual(["lru-cache"]);
-  expect(complete("where", "bloom-filter", "")).toEqual(["sizing", "union-is-or"]);
+  expect(complete("author", "where", "bloom-filter", "")).toEqual(["sizing", "union-is-or"]);
   expect(complete("grade", "bloom-filter", "--only", "u")).toEqual(["union-is-or"]);
   expect(complete("grade", "--no-budget", "b")).toEqual(["bloom-filter"]);
   expect(complete("grade", "--seed", "7", "b")).toEqual(["bloom-filter"]);

@@ -26,8 +26,7 @@ export function completeWords(
     [...new Set(candidates)].filter((word) => word.startsWith(current)).toSorted();
   if (name === undefined || name === "help") {
     if (current.startsWith("-")) return matching(GLOBAL_OPTIONS);
-    const offered = commands.filter(({ replacedBy }) => replacedBy === undefined);
-    return rest.length > 0 ? [] : matching(offered.map((command) => command.name));
+    return rest.length > 0 ? [] : matching(commands.map((command) => command.name));
   }
   const command = commands.find((entry) => entry.name === name);
   if (command === undefined) return [];

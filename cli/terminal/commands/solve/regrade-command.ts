@@ -7,13 +7,10 @@ import { BatchProgress } from "../../io/batch-progress.ts";
 import { untilInterrupted } from "../../io/interrupt.ts";
 import type { ArgsOf } from "../args-of.ts";
 import { regradeLine, regradeSummary } from "./regrade-text.ts";
-import { type GRADE, ONE_ATTEMPT, type REGRADE } from "./usage.ts";
+import { type GRADE, ONE_ATTEMPT } from "./usage.ts";
 
 /** Regrades attempts after an upgrade. Exits 1 if the same code scores worse than before. */
-export async function run(
-  ctx: CliContext,
-  args: ArgsOf<typeof REGRADE> & ArgsOf<typeof GRADE>,
-): Promise<ExitCode> {
+export async function run(ctx: CliContext, args: ArgsOf<typeof GRADE>): Promise<ExitCode> {
   if (args.slug !== undefined) {
     const why = `it takes no slug; for one attempt, use kata grade ${args.slug}`;
     throw new KataError("bad-option", {

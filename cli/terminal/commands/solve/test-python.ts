@@ -1,7 +1,7 @@
 import { once } from "node:events";
 import { readdirSync } from "node:fs";
 import { basename, dirname, join } from "node:path";
-import { pathFrom, readInput, shellWord } from "../../../../graders/files/index.ts";
+import { decodeFile, pathFrom, readInput, shellWord } from "../../../../graders/files/index.ts";
 import { type ExampleRun, loadKata, tryExamples } from "../../../../graders/katas/index.ts";
 import {
   EXIT,
@@ -57,7 +57,7 @@ async function runTests(
     .replaceAll("_", " ");
   const runs: ExampleRun[] = [];
   for (const name of testFilesOf(file, filters)) {
-    const source = readInput(join(dirname(file), name), MAX_BYTES.attempt).toString();
+    const source = decodeFile(name, readInput(join(dirname(file), name), MAX_BYTES.attempt));
     const all = await tryExamples(loadKata(ctx, slug), file, () => source, signal);
     const run = { ...all, tests: all.tests.filter((it) => it.name.toLowerCase().includes(wanted)) };
     // Restores the real file name in tracebacks. The sandbox runs every test file under the example tests' name.

@@ -25,9 +25,9 @@ import { traceMermaid } from "../../../ui/trace/trace-mermaid.ts";
 import { outcomeText } from "../../../ui/grade/outcome-words.ts";
 import { traceText } from "../../../ui/trace/trace-text.ts";
 import type { ArgsOf } from "../args-of.ts";
-import type { DEBUG, TRACE } from "./usage.ts";
+import type { DEBUG } from "./usage.ts";
 
-type Args = ArgsOf<typeof TRACE>;
+type Args = ArgsOf<typeof DEBUG> & { readonly slug: string };
 
 interface TracedRun {
   readonly title: string;

@@ -15,20 +15,6 @@ export const ONE_ATTEMPT = [
 ] as const;
 
 const AS_TRACE = { trace: true } as const;
-const TRACE_OPTIONS = [
-  { flags: "--mine", help: "trace your attempt instead of our solution", implies: AS_TRACE },
-  {
-    flags: "--mermaid",
-    help: "print the trace as the source of a Mermaid diagram",
-    implies: AS_TRACE,
-  },
-  {
-    flags: "--html <file>",
-    help: "also write the trace as a page to step through",
-    implies: AS_TRACE,
-  },
-  { flags: "--json", help: "print the trace as JSON", implies: AS_TRACE },
-] as const;
 
 export const START = {
   name: "start",
@@ -161,7 +147,18 @@ export const DEBUG = {
       help: "print a cluster's events instead: the example run, or the failure of --replay",
       conflicts: ["test", "step"],
     },
-    ...TRACE_OPTIONS,
+    { flags: "--mine", help: "trace your attempt instead of our solution", implies: AS_TRACE },
+    {
+      flags: "--mermaid",
+      help: "print the trace as the source of a Mermaid diagram",
+      implies: AS_TRACE,
+    },
+    {
+      flags: "--html <file>",
+      help: "also write the trace as a page to step through",
+      implies: AS_TRACE,
+    },
+    { flags: "--json", help: "print the trace as JSON", implies: AS_TRACE },
   ],
   examples: [
     "kata debug",
@@ -222,32 +219,4 @@ export const SERVE = {
     { flags: "--json", help: "print the address, or the result of --check, as JSON" },
   ],
   examples: ["kata serve url-shortener-service", "kata serve url-shortener-service --check"],
-} as const satisfies Usage;
-
-export const REGRADE = {
-  name: "regrade",
-  positional: "[slugs...]",
-  summary: "regrade attempts whose kata changed in an upgrade",
-  options: [{ flags: "--all", help: "regrade every attempt" }, JSON_OPTION],
-  examples: [],
-} as const satisfies Usage;
-
-export const TRACE = {
-  name: "trace",
-  positional: "<slug>",
-  summary: "show a cluster's events: the example run, or a failure",
-  options: [
-    { flags: "--file <path>", help: "run this file" },
-    { flags: "--replay <token>", help: "a failure of your attempt, from a report" },
-    ...TRACE_OPTIONS,
-  ],
-  examples: [],
-} as const satisfies Usage;
-
-export const SOLUTION = {
-  name: "solution",
-  positional: "[slug]",
-  summary: "show a solution and its notes, once you solve it",
-  options: [{ flags: "--give-up", help: "show it now; this is recorded" }],
-  examples: [],
 } as const satisfies Usage;

@@ -50,12 +50,8 @@ export function changeDirections(open: OpenEntry): string {
   }
   if (item.kind === "write" || item.findings[0]?.part !== undefined)
     return "Type a table, like notes(id pk, body), or an operation, like POST /notes {body} -> 201 {id}.";
-  if (
-    item.kind === "size" ||
-    item.kind === "partitionKey" ||
-    item.says.rule === "ask-partition-keys"
-  )
-    return `Type a line like "${item.place.box ?? "DB"}: ${item.kind === "size" ? '4 shards, 3 replicas" or "12 machines' : "partition key noteId"}".`;
+  if (item.kind === "partitionKey" || item.says.rule === "ask-partition-keys")
+    return `Type a line like "${item.place.box ?? "DB"}: partition key noteId".`;
   const { diagram, step } = stepInQuestion(open);
   if (item.says.rule === "gateway-reaches-store")
     return `If it does, type "box ${step?.from}: service". ${more}`;

@@ -21,14 +21,14 @@ import { interviewerText } from "../../../ui/guide/interviewer-text.ts";
 import { sheetDiscloser } from "../../../workspace/rounds/design/disclose-sheet.ts";
 import { tellInterviewer } from "../../../workspace/rounds/design/interviewer-file.ts";
 import { type LineSource, readLines } from "../../io/line-source.ts";
-import { onKeyPress } from "../../io/on-key-press.ts";
 import { createStyle } from "../../../ui/text/style.ts";
 import { wrap } from "../../../ui/text/wrap.ts";
 import { gradeCommand } from "../../../workspace/rounds/design/interview-report.ts";
 import type { OpenSession } from "../../../workspace/rounds/design/open-session.ts";
+import { recordedEnd } from "../../../workspace/rounds/design/read-report.ts";
 import {
   keepEvent,
-  writeReport,
+  finishInterview,
   ensureReport,
 } from "../../../workspace/rounds/design/round-files.ts";
 import { allStepsText, challengeParagraphs } from "./challenge-text.ts";
@@ -39,12 +39,14 @@ import { setFlags } from "../../../workspace/rounds/design/set-flags.ts";
 /** Holds an interview on the terminal, until it is done or the user stops it. @throws KataError `cannot-write` */
 export async function holdInterview(ctx: CliContext, open: OpenSession): Promise<void> {
   const { session } = open;
-  if (session.isDone) await ensureReport(ctx, open);
+  // `kata mock --done` records an interview without logging its end.
+  const wasOver = session.isDone || recordedEnd(ctx, open.folder) !== undefined;
+  if (wasOver) await ensureReport(ctx, open);
   else {
     await runSession(ctx, open, readLines(process.stdin, process.stdout));
-    if (session.isDone) await writeReport(ctx, open);
+    if (session.isDone) await finishInterview(ctx, open);
   }
-  ctx.stdout.write(session.isDone ? finishedText(ctx, open) : stoppedText(ctx, open));
+  ctx.stdout.write(wasOver || session.isDone ? finishedText(ctx, open) : stoppedText(ctx, open));
 }
 
 async function runSession(ctx: CliContext, open: OpenSession, source: LineSource): Promise<void> {
@@ -84,8 +86,6 @@ async function runSession(ctx: CliContext, open: OpenSession, source: LineSource
     print(`\n${sheetLines(ctx, open).join("\n")}`);
   };
   print(welcomeText(ctx, open, isSheetShown));
-  session.mayBeScript = true;
-  const stopWatching = onKeyPress(process.stdin, () => (session.mayBeScript = false));
   try {
     await conductSession(session, {
       now: () => ctx.now().getTime(),
@@ -116,7 +116,6 @@ async function runSession(ctx: CliContext, open: OpenSession, source: LineSource
       idle: (command) => reply(idleReply(command)),
     });
   } finally {
-    stopWatching();
     source.close();
   }
 }

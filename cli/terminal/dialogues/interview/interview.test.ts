@@ -2,8 +2,8 @@ import { describe, expect, test } from "vitest";
 import {
   type Line,
   MINUTE,
-  SCRIPTED_TWITTER as TWITTER,
-  newSession,
+  TWITTER,
+  scriptedSession,
   type,
 } from "../../../../graders/fixtures/typed-session.ts";
 import { createVariant } from "../../../../graders/designs/task/variant.ts";
@@ -14,6 +14,7 @@ import type {
 import type { Session } from "../../../../graders/rounds/design/session.ts";
 import { clockText } from "../../../../graders/rounds/design/speech.ts";
 import { renderMarkdown } from "../../../../graders/worksheets/render-markdown.ts";
+import { debriefFor } from "../../../../graders/fixtures/logged-round.ts";
 import { interviewReport } from "../../../workspace/rounds/design/interview-report.ts";
 
 /** Covers all eight sections: the first three end early, and the rest time out. */
@@ -33,17 +34,21 @@ const PUNCTUAL: readonly Line[] = [
 
 describe("a scripted session on a fake clock", () => {
   test("the twist happens once, at 27:00 of 45", async () => {
-    const twists = (await type(newSession(), PUNCTUAL)).filter(({ kind }) => kind === "twist");
+    const twists = (await type(scriptedSession(), PUNCTUAL)).filter(({ kind }) => kind === "twist");
     expect(twists.map(({ at }) => clockText(at))).toEqual(["27:00"]);
   });
 
   test("a requested twist is not repeated", async () => {
-    const events = await type(newSession(), [[2, "/twist"], [3, "/twist"], ...PUNCTUAL.slice(1)]);
+    const events = await type(scriptedSession(), [
+      [2, "/twist"],
+      [3, "/twist"],
+      ...PUNCTUAL.slice(1),
+    ]);
     expect(events.filter(({ kind }) => kind === "twist").map(({ at }) => at)).toEqual([2 * MINUTE]);
   });
 
   test("left alone, it warns a minute ahead, moves on, and waits at the end", async () => {
-    const session = newSession();
+    const session = scriptedSession();
     const events = await type(session, [[50, "still here"]]);
     const minutes = (kind: string) =>
       events.filter((it) => it.kind === kind).map(({ at }) => at / MINUTE);
@@ -53,7 +58,7 @@ describe("a scripted session on a fake clock", () => {
   });
 
   test("typing next just after a timeout does not skip a section", async () => {
-    const session = newSession();
+    const session = scriptedSession();
     await type(session, [[5.05, "next"]]);
     expect(session.section.id).toBe("estimates");
     await type(session, [[5.2, "next"]], { from: 5 });
@@ -64,7 +69,7 @@ describe("a scripted session on a fake clock", () => {
     ["more", 4.5, 7],
     ["back", 5.5, 7.5],
   ])("%s at minute %d keeps the first section open until %d", async (command, at, until) => {
-    const events = await type(newSession(), [
+    const events = await type(scriptedSession(), [
       [at, command],
       [8, "a note"],
     ]);
@@ -77,7 +82,7 @@ describe("a scripted session on a fake clock", () => {
   });
 
   test("a stored session that had run over moves on when it is resumed", async () => {
-    const session = newSession();
+    const session = scriptedSession();
     session.apply({ kind: "section-over", id: "requirements", at: 5 * MINUTE });
     session.apply({ kind: "note", text: "late", at: 8 * MINUTE });
     await type(session, [[1, "a note"]]);
@@ -86,7 +91,7 @@ describe("a scripted session on a fake clock", () => {
   });
 
   test("a bare done ends the interview only in the last section", async () => {
-    const events = await type(newSession(), [
+    const events = await type(scriptedSession(), [
       [1, "done"],
       [44, "done"],
     ]);
@@ -95,19 +100,19 @@ describe("a scripted session on a fake clock", () => {
 
   test("a question is answered when practicing alone, and is a note otherwise", async () => {
     const text = "how many users?";
-    const solo = newSession({ overrides: { dau: "5M" } });
+    const solo = scriptedSession({ role: "solo", overrides: { dau: "5M" } });
     await type(solo, [
       [1, text],
       [1, "1"],
     ]);
     expect(report(solo)).toContain(`Answer: Daily active users: 5M.`);
-    expect(await type(newSession({ role: "pair" }), [[1, text]])).toEqual([
+    expect(await type(scriptedSession({ role: "pair" }), [[1, text]])).toEqual([
       { kind: "note", text, isUnread: true, at: MINUTE },
     ]);
   });
 
   test("time-up is announced once and does not end the session", async () => {
-    const events = await type(newSession(), [
+    const events = await type(scriptedSession(), [
       [50, "still here"],
       [51, "/done"],
     ]);
@@ -118,7 +123,7 @@ describe("a scripted session on a fake clock", () => {
   });
 
   test("a pause stops the clock", async () => {
-    const session = newSession();
+    const session = scriptedSession();
     await type(session, [
       [2, "/pause"],
       [40, "/pause"],
@@ -129,7 +134,7 @@ describe("a scripted session on a fake clock", () => {
   });
 
   test("elapsed time never decreases when the clock steps back", async () => {
-    const session = newSession();
+    const session = scriptedSession();
     await type(session, [[4, "one"]]);
     await type(session, [[1, "two"]], { from: 1 });
     expect(session.events.map(({ at }) => at)).toEqual(
@@ -139,7 +144,7 @@ describe("a scripted session on a fake clock", () => {
   });
 
   test("moving back and forth, including past the first and last sections", async () => {
-    const session = newSession();
+    const session = scriptedSession();
     const events = await type(session, [
       [1, "/back"],
       [2, "/next"],
@@ -166,7 +171,7 @@ describe("follow-ups", () => {
     isBlank?: (id: string) => boolean,
   ): Promise<string[]> => {
     const events = await type(
-      newSession(setup),
+      scriptedSession(setup),
       PUNCTUAL,
       isBlank === undefined ? {} : { isBlank },
     );
@@ -185,7 +190,7 @@ describe("follow-ups", () => {
   });
 
   test("ask yields five follow-ups in every section, even at the lowest level", async () => {
-    const session = newSession({ level: "mid" });
+    const session = scriptedSession({ level: "mid" });
     const section = ["ask", "ask", "ask", "ask", "ask", "next"].map((text): Line => [0, text]);
     await type(
       session,
@@ -196,7 +201,7 @@ describe("follow-ups", () => {
   });
 
   test("automatic follow-ups are evenly spaced, and long sections get more", async () => {
-    const session = newSession();
+    const session = scriptedSession();
     const events = await type(session, [[45, "/done"]]);
     expect([...session.askedIn.values()]).toEqual([2, 2, 1, 1, 4, 4, 2, 1]);
     const minutes = events.filter(({ kind }) => kind === "follow-up").map(({ at }) => at / MINUTE);
@@ -222,18 +227,17 @@ function sheet(audience: "answers" | "candidate"): string {
 }
 
 function report(session: Session): string {
-  const after = sheet("answers");
-  return interviewReport(session, { before: sheet("candidate"), after, file: "worksheet.md" });
+  return interviewReport(session, debriefFor(session, sheet("answers")));
 }
 
 describe("a session that is killed", () => {
   test("after any event, and resumed, has the same report as an uninterrupted one", async () => {
-    const uninterrupted = newSession();
+    const uninterrupted = scriptedSession();
     const events = await type(uninterrupted, PUNCTUAL);
     expect(events.at(-1)?.kind).toBe("done");
     const expected = report(uninterrupted);
     for (let killedAfter = 0; killedAfter < events.length; killedAfter += 1) {
-      const session = newSession();
+      const session = scriptedSession();
       // Only the log survives the kill.
       for (const event of events.slice(0, killedAfter)) {
         session.apply(JSON.parse(JSON.stringify(event)) as SessionEvent);
@@ -258,15 +262,15 @@ function isTyped(event: SessionEvent): boolean {
 }
 
 describe("the report", () => {
-  test("has times, notes, twist, both grades and the rubric form, never filled", async () => {
-    const session = newSession();
+  test("has times, notes, twist, points and the rubric form, never filled", async () => {
+    const session = scriptedSession();
     await type(session, PUNCTUAL);
     const text = report(session);
     expect(text).toContain("| Requirements | 05:00 | 04:30 |  |");
     expect(text).toContain("| feeds for 200 M a day");
     expect(text).toContain("(tradeOffs) pushing costs 200 writes a post");
     expect(text).toMatch(/Twist<\/summary>\n\nAt 27:00: /);
-    expect(text).toContain("| estimates | 0/35 |");
+    expect(text).toContain("Where the points come from");
     expect(text).toContain("with 1 hint.");
     for (const { label, anchors } of TWITTER.rubric) {
       expect(text).toContain(`### ${label} (expected of senior: `);
@@ -277,24 +281,9 @@ describe("the report", () => {
     expect(text).toContain("Evidence, in their words: 07:00 pushing costs 200 writes a post");
   });
 
-  test("after a twist, the same answers are graded against the old and new numbers", async () => {
-    const index = TWITTER.twists.findIndex(({ set }) => "avgFollowers" in set);
-    const session = newSession();
-    await type(session, [[1, "note"]]);
-    session.apply({ kind: "twist", index, at: 27 * MINUTE });
-    const answers = sheet("answers");
-    const text = interviewReport(session, { before: answers, after: answers, file: "w.md" });
-    expect(text).toContain("| estimates | 35/35 |");
-    // The answer 2.31 M/s was correct for 200 followers. With 700, the expected rate is 3.5 times as high: 8.1 M/s.
-    expect(text).toContain("| fanoutRps | 2.31 M/s | 8.1 M/s | no |");
-  });
-
   test("is written even if the worksheet is unreadable", () => {
-    const text = interviewReport(newSession(), {
-      before: undefined,
-      after: undefined,
-      file: "w.md",
-    });
+    const session = scriptedSession();
+    const text = interviewReport(session, debriefFor(session, undefined));
     expect(text).toContain("The worksheet could not be read, so nothing was graded.");
   });
 });

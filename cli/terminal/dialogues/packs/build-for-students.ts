@@ -7,6 +7,7 @@ import {
   isInside,
   isSystemFile,
   pathFrom,
+  readTextFile,
   render,
   replaceFile,
   shellWord,
@@ -186,7 +187,7 @@ function starterTests({ paths }: Kata): string {
 }
 
 function packageForStudents({ root, namespace, format }: Pack): string {
-  const original = JSON.parse(readFileSync(packManifest(root), "utf8")) as Record<string, unknown>;
+  const original = JSON.parse(readTextFile(packManifest(root))) as Record<string, unknown>;
   const { name, version, description, license, author } = original;
   return jsonText({
     // A different name, so that publishing the students' copy never replaces the full pack, or the reverse.

@@ -56,10 +56,9 @@ export async function readCode(ctx: LocalContext, kata: string): Promise<SharedC
 }
 
 export async function readBoards(ctx: LocalContext, system: string): Promise<SharedBoards> {
-  const { shares, you, edition } = await readOwnGroup(ctx);
+  const { shares, you } = await readOwnGroup(ctx);
   const { designs } = await rankSharedDesigns(ctx.cwd, shares, {
     only: system,
-    groupEdition: edition,
   });
   const met = await readMetSystems(ctx.cwd, skimRecords(ctx), readWalkThroughLog(ctx, ctx.cwd));
   const entries = (designs[0]?.standings ?? []).map((it) => ({ ...it, isYou: it.member === you }));

@@ -14,7 +14,12 @@ import {
   readStub,
   taskOf,
 } from "../../../../graders/katas/index.ts";
-import { type Context, languageOf, withoutPack } from "../../../../graders/model/index.ts";
+import {
+  type Context,
+  decodeLossy,
+  languageOf,
+  withoutPack,
+} from "../../../../graders/model/index.ts";
 import {
   budgetedRules,
   isGradedSource,
@@ -96,7 +101,6 @@ function lastGrade(
   if (report === undefined || grade === undefined) return undefined;
   const file = join(workspace, grade.file);
   const bytes = isOversized(file) ? Buffer.of() : readFileSync(file);
-  // The decoder drops a byte order mark, which the editor does not show either.
-  const code = withLf(new TextDecoder().decode(bytes));
+  const code = withLf(decodeLossy(bytes));
   return { report, code: isGradedSource(bytes, grade.attemptHash) ? code : undefined };
 }

@@ -12,7 +12,7 @@ import {
   termsKey,
 } from "../../../../graders/rounds/index.ts";
 import { openSession } from "../../rounds/design/open-session.ts";
-import { writeReport } from "../../rounds/design/round-files.ts";
+import { updateReport } from "../../rounds/design/round-files.ts";
 import type { LocalContext } from "../local-context.ts";
 import { folderOf } from "./stored-rounds.ts";
 
@@ -39,7 +39,7 @@ export async function saveResult(
     throw new KataError("bad-request", { why: "this result is for another interview" });
   const opened = await openSession(ctx, ctx.cwd, { resume: folderOf(ctx, id).dir });
   saveFriendResult(opened.folder.dir, result);
-  if (opened.session.isDone) await writeReport(ctx, opened);
+  updateReport(ctx, opened);
 }
 
 function hasTerms(ctx: LocalContext, id: string, terms: RoundTerms): boolean {

@@ -13,14 +13,15 @@ import {
   readSessionLog,
   readSheetFile,
 } from "../../../../graders/rounds/index.ts";
-import { readResources, type Resources } from "../../../../graders/study/index.ts";
+import type { RoundReport } from "../../../../graders/study/index.ts";
 import { designResult } from "../../rounds/design/design-result.ts";
 import { beginDesignRound } from "../../rounds/design/design-round.ts";
 import { discloseSheet } from "../../rounds/design/disclose-sheet.ts";
 import { tellInterviewer } from "../../rounds/design/interviewer-file.ts";
-import { openSession } from "../../rounds/design/open-session.ts";
+import { openSession, type OpenSession } from "../../rounds/design/open-session.ts";
 import { rateAnswer } from "../../rounds/design/rate-answer.ts";
-import { keepEvent, writeReport } from "../../rounds/design/round-files.ts";
+import { readReport } from "../../rounds/design/read-report.ts";
+import { keepEvent, updateReport } from "../../rounds/design/round-files.ts";
 import type { NewRound, StoredRound } from "../../api/rounds.ts";
 import { endRound, dropRound } from "../../rounds/end-round.ts";
 import type { ChangeWatch } from "../files/change-watch.ts";
@@ -102,7 +103,7 @@ export async function addOpinion(
   const opinion = { kind: "opinion", at: opened.session.at, ...accepted } as const;
   keepEvent(opened, opinion);
   opened.session.apply(opinion);
-  await writeReport(ctx, opened);
+  updateReport(ctx, opened);
   return problems;
 }
 
@@ -113,14 +114,18 @@ export async function rateEndedRound(
   question: string,
   made: readonly number[],
 ): Promise<void> {
-  if (ifOpen(ctx, id) !== undefined)
-    throw new KataError("bad-request", { why: "the interview has not ended" });
-  const opened = await openSession(ctx, ctx.cwd, { resume: folderOf(ctx, id).dir });
-  await rateAnswer(ctx, opened, question, made);
+  rateAnswer(ctx, await openEnded(ctx, id), question, made);
 }
 
-export function roundResources({ cwd }: LocalContext, system: string): Resources {
-  return readResources(cwd, system);
+/** @throws KataError `bad-request`, `session-unreadable` */
+export async function roundReport(ctx: LocalContext, id: string): Promise<RoundReport> {
+  return readReport(ctx, await openEnded(ctx, id));
+}
+
+async function openEnded(ctx: LocalContext, id: string): Promise<OpenSession> {
+  if (ifOpen(ctx, id) !== undefined)
+    throw new KataError("bad-request", { why: "the interview has not ended" });
+  return await openSession(ctx, ctx.cwd, { resume: folderOf(ctx, id).dir });
 }
 
 export function dropIfOpen(ctx: LocalContext, id: string): void {

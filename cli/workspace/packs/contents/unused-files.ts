@@ -1,6 +1,6 @@
-import { type Dirent, existsSync, readdirSync, readFileSync } from "node:fs";
+import { type Dirent, existsSync, readdirSync } from "node:fs";
 import { join, relative } from "node:path";
-import { isSystemFile, withSlashes } from "../../../../graders/files/index.ts";
+import { isSystemFile, readTextFile, withSlashes } from "../../../../graders/files/index.ts";
 import { packManifest } from "../../../../graders/katas/index.ts";
 import { anyOf, wordList } from "../../../../graders/model/index.ts";
 import { adviceForFile, adviceForFolder, SYSTEMS } from "./misplaced-advice.ts";
@@ -86,7 +86,7 @@ export function findUnusedFiles(contents: PackContents): UnusedFile[] {
 
 /** The paths under `kata.ignore` in package.json, which `readPack` has found to be readable. */
 function ignoredByAuthor(root: string): string[] {
-  const { kata } = JSON.parse(readFileSync(packManifest(root), "utf8")) as {
+  const { kata } = JSON.parse(readTextFile(packManifest(root))) as {
     kata: { ignore?: unknown };
   };
   return [kata.ignore]

@@ -16,31 +16,26 @@ export function firstScreenMarkdown(debrief: Debrief): string[] {
 /** The rest of the first page. */
 export function findingsMarkdown(debrief: Debrief): string[] {
   const { computed, notJudged, workOn, basics = [], challenges = [] } = debrief;
-  const unanswered = debrief.otherUnanswered ?? debrief.unanswered;
   const results = [...basics, ...challenges].map(({ title, finding = "", ...result }) => {
     const isExplained = workOn.some((it) => it.title === title);
     return `**${resultLook(result).label}:** ${escape(`${title}. ${isExplained ? "" : finding}`)}`.trim();
   });
-  const computedItems = computed.map(({ title, items, finding }) =>
-    [`**${title}:** ${escape(items.join("; ")).replace(/(?<![?…])$/, ".")}`, escape(finding ?? "")]
-      .join(" ")
-      .trim(),
+  const computedItems = computed.map(
+    ({ title, items }) => `**${title}:** ${escape(items.join("; ")).replace(/(?<![?…])$/, ".")}`,
   );
   return [
     ...resultMarkdown(debrief),
     ...section("Challenges", results),
     ...section("What kata computed", computedItems),
     ...section("What kata did not judge", notJudged.map(escape)),
-    ...section("Left unanswered", unanswered.map(escape)),
+    ...section("Left unanswered", debrief.otherUnanswered.map(escape)),
   ];
 }
 
-export function resultMarkdown({ design, conversation, opinions, verdict }: Debrief): string[] {
+export function resultMarkdown({ design, conversation, opinions }: Debrief): string[] {
   return section("Result", [
     summaryText(design),
-    summaryText(
-      verdict === undefined ? conversation : { title: conversation.title, text: conversation.text },
-    ),
+    summaryText({ title: conversation.title, text: conversation.text }),
     ...opinions.map(({ title, text }) => `**${escape(title)}:** ${escape(text)}`),
   ]);
 }

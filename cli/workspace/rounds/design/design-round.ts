@@ -30,15 +30,15 @@ export async function resumeDesignRound(
   options: Omit<InterviewOptions, "resume" | "minutes">,
 ): Promise<OpenSession> {
   const workspace = findWorkspace(ctx.cwd);
-  const { dir, log } = interviewFolder(join(workspace, folder));
-  if (!isMissingOrEmpty(log)) return await openSession(ctx, workspace, { resume: dir });
-  const interview = await openSession(ctx, workspace, {
+  const files = interviewFolder(join(workspace, folder));
+  if (!isMissingOrEmpty(files.log)) return await openSession(ctx, workspace, { resume: files.dir });
+  const opened = await openSession(ctx, workspace, {
     ...options,
     system: task,
     minutes: plannedMinutes,
     level: level ?? options.level,
-    out: dir,
   });
+  const interview = { ...opened, folder: files };
   await createRoundFiles(ctx, interview);
   return interview;
 }

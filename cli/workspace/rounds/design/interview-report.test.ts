@@ -2,6 +2,7 @@ import { readFileSync } from "node:fs";
 import { expect, test } from "vitest";
 import { loadSystem } from "../../../../graders/designs/authoring/open/load-system.ts";
 import { PACKAGE_ROOT } from "../../../../graders/files/index.ts";
+import { debriefFor } from "../../../../graders/fixtures/logged-round.ts";
 import {
   BLANK_ROUND,
   SHORTENER,
@@ -9,8 +10,8 @@ import {
 } from "../../../../graders/fixtures/round-sheets.ts";
 import { type Line, newSession, type } from "../../../../graders/fixtures/typed-session.ts";
 import type { Session } from "../../../../graders/rounds/index.ts";
-import { readResources } from "../../../../graders/study/index.ts";
-import { interviewReport, withRubricOf } from "./interview-report.ts";
+import { readResources, withRating } from "../../../../graders/study/index.ts";
+import { interviewReport, splitReport, withRubricOf } from "./interview-report.ts";
 
 const MAX_WORDS = 350;
 const LONG = "A question of a coach, which goes on and on without any end, ".repeat(20);
@@ -23,7 +24,7 @@ const BAD = shortenerSheet({ copies: "1", isTicked: false, hasEstimates: false }
 
 function reportOf(session: Session, after: string): string {
   const resources = readResources(PACKAGE_ROOT, session.setup.system);
-  return interviewReport(session, { before: undefined, after, file: "w.md" }, resources);
+  return interviewReport(session, withRating(debriefFor(session, after, resources), session));
 }
 
 /** Forty questions that are far too long, and an assistant's opinion. */
@@ -75,11 +76,15 @@ test("so is that of an unfinished design of a large system", () => {
   expect(firstPageWords(reportOf(session, sheet))).toBeLessThanOrEqual(MAX_WORDS);
 });
 
-test("in edition 3, no part of the report faults a question that was never asked", () => {
-  const reportAs = (role: "solo" | "pair"): string =>
-    reportOf(newSession({ role }, SHORTENER), shortenerSheet({ isTicked: false, edition: 3 }));
-  expect(reportAs("pair")).toContain("You have not answered");
-  expect(reportAs("solo")).not.toContain("You have not answered");
+test("a written report splits into its first page and its details, without HTML", () => {
+  const { page, details } = splitReport(reportOf(newSession({}, SHORTENER), shortenerSheet()));
+  expect(page).toMatch(/^\s*\*\*Your drawing[^]*## Challenges/);
+  expect(details).toMatch(/## Where the points come from[^]*## Rubric/);
+  expect(page + details).not.toMatch(/<\/?(details|summary)|In detail/);
+  expect(splitReport("# Interview\r\n## Result\r\n\r\n## Rubric\r\nPeer: 2")).toEqual({
+    page: "## Result\n\n",
+    details: "## Rubric\nPeer: 2",
+  });
 });
 
 test("a new report keeps a rubric that was filled in, also that of an earlier version", () => {

@@ -24,8 +24,6 @@ export interface InterviewOptions {
   readonly role?: string;
   readonly set?: readonly string[];
   readonly seed?: number;
-  /** The session's folder, in place of one in interviews/. */
-  readonly out?: string;
   /** Only prints the schedule. */
   readonly plan?: boolean;
   readonly resume?: string;
@@ -59,7 +57,6 @@ async function begin(
     role = "solo",
     set = [],
     seed,
-    out,
   }: InterviewOptions,
 ): Promise<OpenSession> {
   if (slug === undefined)
@@ -79,8 +76,7 @@ async function begin(
     overrides: readOverrides(system, { cwd: ctx.cwd, set }),
   });
   const minute = now.toISOString().slice(0, 16).replace(/[-:]/g, "").replace("T", "-");
-  const dir =
-    out === undefined ? join(workspace, "interviews", `${slug}-${minute}`) : resolve(ctx.cwd, out);
+  const dir = join(workspace, "interviews", `${slug}-${minute}`);
   return { session, folder: interviewFolder(dir), isNew: true };
 }
 

@@ -1,22 +1,20 @@
-import { isMissingOrEmpty } from "../../../../graders/files/index.ts";
 import { selfRating } from "../../../../graders/rounds/index.ts";
 import type { CliContext } from "../../../context.ts";
 import type { OpenSession } from "./open-session.ts";
-import { keepEvent, writeReport } from "./round-files.ts";
+import { keepEvent, updateReport } from "./round-files.ts";
 
 /**
  * Saves which points of a good answer the candidate says that they made, in place of any earlier rating.
  * @throws KataError `bad-request`, `cannot-write`
  */
-export async function rateAnswer(
+export function rateAnswer(
   ctx: CliContext,
   open: OpenSession,
   question: string,
   made: readonly number[],
-): Promise<void> {
+): void {
   const rating = selfRating(open.session, question, made);
   keepEvent(open, rating);
   open.session.apply(rating);
-  // A round that was abandoned has no report to update.
-  if (!isMissingOrEmpty(open.folder.report)) await writeReport(ctx, open);
+  updateReport(ctx, open);
 }

@@ -1,10 +1,6 @@
 import { withoutControls } from "../../../../graders/model/index.ts";
 import type { Block, ReportPart } from "../../../../graders/rounds/index.ts";
 
-export function partsMarkdown(parts: readonly ReportPart[]): string[] {
-  return parts.flatMap(({ title, blocks }) => [`## ${title}`, ...blocks.map(blockMarkdown)]);
-}
-
 /** The blank lines make a viewer read the inside as Markdown. */
 export function folded(title: string, content: readonly string[]): string {
   return [`<details>\n<summary>${title}</summary>`, ...content, "</details>"].join("\n\n");

@@ -1,6 +1,6 @@
 import { Essentials } from "../../task/essentials.ts";
 import { Operation } from "../../task/system.ts";
-import { type DescribedPart, part, SINCE, SOURCE } from "./part.ts";
+import { type DescribedPart, part, SOURCE } from "./part.ts";
 
 export const API_PARTS: readonly DescribedPart[] = [
   part("Operation", Operation, {
@@ -24,7 +24,6 @@ export const API_PARTS: readonly DescribedPart[] = [
       "Further details that its line should show. They are worth a fifth of its points, and never prevent a pass.",
     required: "Set it to `false` to show the operation in the answers without asking for it.",
     source: SOURCE,
-    since: SINCE,
   }),
   part("Essentials", Essentials, {
     takes:
@@ -54,17 +53,8 @@ export const API_PARTS: readonly DescribedPart[] = [
     statuses:
       'If the status of success matters, the statuses to choose from, each with what goes wrong, or with `""` if it is correct: `{ "302": "", "301": "browsers cache it, so clicks are not counted" }`.',
   }),
-  part(
-    "Detail of an operation",
-    Operation.shape.needs.unwrap().element,
-    {
-      say: "What the report calls the detail when it is missing: `an expiry time`.",
-      any: 'The words that show it, of which one is enough: `["expir*", "ttl"]`. A `*` matches any word ending.',
-      lastEdition:
-        "The last edition of the rules that looks for it. Write `1` if an essential now covers it.",
-      id: "A name for the detail. It has no effect on grades.",
-      weight: "It has no effect: all details of an operation count equally.",
-    },
-    ["id", "weight"],
-  ),
+  part("Detail of an operation", Operation.shape.needs.unwrap().element, {
+    say: "What the report calls the detail when it is missing: `an expiry time`.",
+    any: 'The words that show it, of which one is enough: `["expir*", "ttl"]`. A `*` matches any word ending.',
+  }),
 ];

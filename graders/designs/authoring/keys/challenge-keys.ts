@@ -1,6 +1,6 @@
 import { Challenge, Coverage } from "../../task/challenge.ts";
 import { TOPICS } from "../../task/topics.ts";
-import { type DescribedPart, part, SINCE_EDITION } from "./part.ts";
+import { type DescribedPart, part } from "./part.ts";
 
 export const CHALLENGE_PARTS: readonly DescribedPart[] = [
   part("Challenge", Challenge, {
@@ -23,7 +23,6 @@ export const CHALLENGE_PARTS: readonly DescribedPart[] = [
     findings: `Names of findings. From general to specific, a name is a topic (${TOPICS.map((it) => `\`${it}\``).join(", ")}), a check, a rule, or a key of \`headlines\`. A finding goes to the challenge with the most specific name, then with \`data\`, then with \`in\`, and then to the first. A topic leaves out the findings that only cost points.`,
     in: "Only findings in these requests, or in a `job`. An overload is in the request that causes most of the load.",
     data: "Only findings about this data.",
-    sinceEdition: SINCE_EDITION,
   }),
   part("Follow-up of a challenge", Challenge.shape.followUp, {
     ask: "The question, in the interviewer's words.",

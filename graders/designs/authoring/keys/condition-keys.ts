@@ -1,38 +1,25 @@
 import {
-  ColumnCondition,
   FieldCondition,
-  OperationCondition,
   QueueCondition,
   ShardKeyCondition,
   StepCondition,
 } from "../../task/condition.ts";
-import { type DescribedPart, FOR_PLAIN_ENGLISH, part } from "./part.ts";
-
-const IS_ABSENT = `${FOR_PLAIN_ENGLISH} Set it to reverse the condition.`;
+import { type DescribedPart, part } from "./part.ts";
 
 export const CONDITION_PARTS: readonly DescribedPart[] = [
-  part(
-    "Step condition",
-    StepCondition,
-    {
-      step: "The step that the design takes, such as `write notes`. By default, any step.",
-      in: "The request that takes the step, or `job` for a background job. By default, any of them.",
-      at: 'The kinds of box that the step may go to: `["sql", "kv"]`.',
-      by: 'The kinds of box that the step may come from: `["worker"]`.',
-      via: 'The kinds of box of which one must be at either end of the step, or on the way to it: `{ "in": "view", "via": ["cdn"] }`.',
-      how: 'How the step is taken. `awaited`: the caller waits for it. `later`: the caller does not. `always`: in no branch. `timedOut`: after a timeout. `batched`: on a timer, for many requests at once. `buffered`: the first such write that is still only in a server\'s memory after the reply. `outbox`: through an outbox. `local`: in a server\'s own memory. `owned`: in the memory of the row\'s only owner. `guarded`: safe from races. `actedOn`: a later step of the same request or job writes, sends, pushes, works or calls, so `{ "in": "job", "step": "read holds", "how": "actedOn" }` is a job that does more than read. `redelivered`: in a consumer whose queue delivers again after a crash. `deleting`: a delete, or an update beside a second write of that data. `storing`: a write that is no delete. `unconfirmed`: its sender never learns the result. `isolated`: not on the server that takes the request. `unapproved`: after a call to another provider, with no client\'s call, read or check in between. `informed`: its server may know the result of a step in `after`. `acknowledged`: a push that its client confirms. `adding` is only for a definition without `typedSince`.',
-      has: 'For each attribute, the values of which the step must have one: `{ "fail": ["skip", "fallback"] }`, `{ "timeout": [">1s"] }` for any longer time, or `["~expir"]` for a part. If the condition names a `step` and the attribute is missing, kata asks the candidate for it.',
-      before: "The step must come before the first of these steps, in a message of its own.",
-      insteadOf: "This step must be in another branch of the same `alt`.",
-      after: "One of these steps must come before the step, in the same request or job.",
-      isAbsent: "Set it to reverse the condition, so that the design must take no such step.",
-      with: `${FOR_PLAIN_ENGLISH} Lowercase phrases, of which the step's message must have one. A final \`*\` matches any ending.`,
-      under: `${FOR_PLAIN_ENGLISH} Like \`with\`, but the label of a block around the step counts too.`,
-      without: `${FOR_PLAIN_ENGLISH} Phrases that the step's message must not have.`,
-      inNotes: `${FOR_PLAIN_ENGLISH} Set it if a note beside the step counts against the step too.`,
-    },
-    ["with", "under", "without", "inNotes"],
-  ),
+  part("Step condition", StepCondition, {
+    step: "The step that the design takes, such as `write notes`. By default, any step.",
+    in: "The request that takes the step, or `job` for a background job. By default, any of them.",
+    at: 'The kinds of box that the step may go to: `["sql", "kv"]`.',
+    by: 'The kinds of box that the step may come from: `["worker"]`.',
+    via: 'The kinds of box of which one must be at either end of the step, or on the way to it: `{ "in": "view", "via": ["cdn"] }`.',
+    how: 'How the step is taken. `awaited`: the caller waits for it. `later`: the caller does not. `always`: in no branch. `timedOut`: after a timeout. `batched`: on a timer, for many requests at once. `buffered`: the first such write that is still only in a server\'s memory after the reply. `outbox`: through an outbox. `local`: in a server\'s own memory. `owned`: in the memory of the row\'s only owner. `guarded`: safe from races. `actedOn`: a later step of the same request or job writes, sends, pushes, works or calls, so `{ "in": "job", "step": "read holds", "how": "actedOn" }` is a job that does more than read. `redelivered`: in a consumer whose queue delivers again after a crash. `deleting`: a delete, or an update beside a second write of that data. `storing`: a write that is no delete. `unconfirmed`: its sender never learns the result. `isolated`: not on the server that takes the request. `unapproved`: after a call to another provider, with no client\'s call, read or check in between. `informed`: its server may know the result of a step in `after`. `acknowledged`: a push that its client confirms.',
+    has: 'For each attribute, the values of which the step must have one: `{ "fail": ["skip", "fallback"] }`, `{ "timeout": [">1s"] }` for any longer time, or `["~expir"]` for a part. If the condition names a `step` and the attribute is missing, kata asks the candidate for it.',
+    before: "The step must come before the first of these steps, in a message of its own.",
+    insteadOf: "This step must be in another branch of the same `alt`.",
+    after: "One of these steps must come before the step, in the same request or job.",
+    isAbsent: "Set it to reverse the condition, so that the design must take no such step.",
+  }),
   part("Field condition", FieldCondition, {
     field:
       "The column or the API field that the worksheet must have, such as `version`. If the worksheet has no such name, the candidate picks the field that has this role.",
@@ -52,25 +39,4 @@ export const CONDITION_PARTS: readonly DescribedPart[] = [
   part("Queue condition", QueueCondition, {
     noSharedQueue: 'Two requests that must not send to the same queue: `["alert", "campaign"]`.',
   }),
-  part(
-    "Column condition",
-    ColumnCondition,
-    {
-      table: `${FOR_PLAIN_ENGLISH} The \`id\` of the entity whose table must have the column.`,
-      column: `${FOR_PLAIN_ENGLISH} Names for the column, of which one is enough.`,
-      isUnique: "Set it if the column must have a unique key.",
-      isAbsent: IS_ABSENT,
-    },
-    ["table", "column", "isAbsent"],
-  ),
-  part(
-    "Operation condition",
-    OperationCondition,
-    {
-      operation: `${FOR_PLAIN_ENGLISH} The \`id\` of the operation whose line is meant.`,
-      shows: `${FOR_PLAIN_ENGLISH} Words of which that line must have one.`,
-      isAbsent: IS_ABSENT,
-    },
-    ["operation", "shows", "isAbsent"],
-  ),
 ];

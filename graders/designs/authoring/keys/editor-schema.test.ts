@@ -1,5 +1,4 @@
 import { readFileSync } from "node:fs";
-import { join } from "node:path";
 import { AjvJsonSchemaValidator } from "@modelcontextprotocol/server/validators/ajv";
 import { expect, test } from "vitest";
 import { PACKAGE_ROOT } from "../../../files/package-root.ts";
@@ -28,7 +27,7 @@ function keysIn(node: unknown, path = ""): [path: string, description: unknown][
 
 test("every key has a description of whole sentences", () => {
   const keys = keysIn(schema);
-  expect(keys.map(([path]) => path)).toContain("/definitions/hot-key/isVital");
+  expect(keys.map(([path]) => path)).toContain("/definitions/hot-key/isOrdered");
   expect(keys.filter(([, text]) => !/^[A-Z`].{15,}[.`]$/.test(String(text)))).toEqual([]);
 });
 
@@ -37,11 +36,8 @@ test("the help for a skill names every skill", () => {
   expect(String(help).match(/(?<=`)[a-z-]+(?=`)/g)).toEqual(Object.keys(SKILLS));
 });
 
-test("the scaffold, our definitions and a definition in the oldest form are valid", () => {
-  const files = [
-    ...findSystems(PACKAGE_ROOT).values(),
-    join(PACKAGE_ROOT, "graders/fixtures/keyword-definition.json"),
-  ];
+test("the scaffold and our definitions are valid", () => {
+  const files = [...findSystems(PACKAGE_ROOT).values()];
   expect(files.length).toBeGreaterThan(30);
   expect(errorsIn(scaffold)).toBeUndefined();
   for (const file of files) expect(errorsIn(readFileSync(file, "utf8")), file).toBeUndefined();

@@ -2,7 +2,6 @@ import { z } from "zod";
 import { API_PARTS } from "./api-keys.ts";
 import { CONDITION_PARTS } from "./condition-keys.ts";
 import { DESIGN_PARTS } from "./design-keys.ts";
-import { DIAGRAM_PARTS } from "./diagram-keys.ts";
 import { INTERVIEW_PARTS } from "./interview-keys.ts";
 import type { DescribedPart } from "./part.ts";
 import { REQUEST_PARTS } from "./request-keys.ts";
@@ -23,7 +22,6 @@ export const PARTS_BY_TOPIC: Readonly<Record<string, readonly DescribedPart[]>> 
   requests: REQUEST_PARTS,
   conditions: CONDITION_PARTS,
   interview: INTERVIEW_PARTS,
-  diagram: DIAGRAM_PARTS,
 };
 
 const COMMENT_KEY = "^//";
@@ -67,14 +65,13 @@ export function schemaOf(part: DescribedPart, whole: JsonSchema): JsonSchema {
   return schema;
 }
 
-function describe({ title, keys, outdated }: DescribedPart, schema: JsonSchema): void {
+function describe({ title, keys }: DescribedPart, schema: JsonSchema): void {
   const described = Object.entries(keys).map(([key, description]) => [
     key,
     {
       ...(schema.properties?.[key] as JsonSchema),
       description,
       markdownDescription: description,
-      ...(outdated.includes(key) && { doNotSuggest: true }),
     },
   ]);
   schema.title = title;

@@ -1,6 +1,6 @@
-import { Clarification, DeepDive, Rubric, Section, Twist } from "../../task/interview-parts.ts";
-import { Bottleneck, Decision, NamedKeywords } from "../../task/system.ts";
-import { type DescribedPart, FOR_ONE_DIAGRAM, part, SINCE, SOURCE } from "./part.ts";
+import { Clarification, Rubric, Section, Twist } from "../../task/interview-parts.ts";
+import { Bottleneck, Decision } from "../../task/system.ts";
+import { type DescribedPart, part, SOURCE } from "./part.ts";
 import { WrittenSection } from "./written-definition.ts";
 
 const SKILL =
@@ -13,25 +13,18 @@ export const INTERVIEW_PARTS: readonly DescribedPart[] = [
     answer:
       "What the interviewer says. It must make sense without the question: `Notes are private.`",
   }),
-  part(
-    "Decision",
-    Decision,
-    {
-      id: "A name by which deep dives refer to this decision, such as `store`.",
-      question: "What has to be decided: `Which store?`",
-      options: "The options that a good engineer would weigh.",
-      choice: "The `name` of the option that your answer takes, exactly as it is written there.",
-      because:
-        'Your reason, to complete "Our choice: …, because": `lists by user are one query each`.',
-      deep: "Set it if the decision deserves a deep dive. If none has it, the first decision counts as deep.",
-      followUps: "Further questions about this decision, for the interviewer.",
-      skill: SKILL,
-      concepts: `${FOR_ONE_DIAGRAM} The ideas that a candidate's reasoning should mention.`,
-      source: SOURCE,
-      since: SINCE,
-    },
-    ["concepts"],
-  ),
+  part("Decision", Decision, {
+    id: "A name by which deep dives refer to this decision, such as `store`.",
+    question: "What has to be decided: `Which store?`",
+    options: "The options that a good engineer would weigh.",
+    choice: "The `name` of the option that your answer takes, exactly as it is written there.",
+    because:
+      'Your reason, to complete "Our choice: …, because": `lists by user are one query each`.',
+    deep: "Set it if the decision deserves a deep dive. If none has it, the first decision counts as deep.",
+    followUps: "Further questions about this decision, for the interviewer.",
+    skill: SKILL,
+    source: SOURCE,
+  }),
   part("Option of a decision", Decision.shape.options.element, {
     name: "A short name: `Key-value`.",
     pro: 'What speaks for it, as phrases: `["splits by itself"]`.',
@@ -41,34 +34,20 @@ export const INTERVIEW_PARTS: readonly DescribedPart[] = [
     shownBy:
       "Conditions that show that a design has taken this option. If all of them hold, the interviewer asks why. The first condition names the place on the board.",
   }),
-  part(
-    "Bottleneck",
-    Bottleneck,
-    {
-      id: "A name for it, such as `dbDown`.",
-      say: "What goes wrong, as a sentence: `The database goes down.`",
-      fixes:
-        'What you do about it, each to complete "We answer with": `["a replica that takes over"]`.',
-      risk: `${FOR_ONE_DIAGRAM} The keywords that show that a candidate has named the risk.`,
-      source: SOURCE,
-      since: SINCE,
-    },
-    ["risk"],
-  ),
+  part("Bottleneck", Bottleneck, {
+    id: "A name for it, such as `dbDown`.",
+    say: "What goes wrong, as a sentence: `The database goes down.`",
+    fixes:
+      'What you do about it, each to complete "We answer with": `["a replica that takes over"]`.',
+    source: SOURCE,
+  }),
   part("Twist", Twist, {
     say: "What the interviewer announces: `Ten times as many users.`",
     set: 'The new values of assumptions, written like their `value`: `{ "dau": "100M" }`.',
     changes:
       "The estimates that the twist changes. Verification checks that each of them does change. The list may be empty.",
-    answer: "How your design copes with it. A definition with `design` needs this.",
+    answer: "How your design copes with it.",
     at: "When the twist comes, as a share of the interview's length, from 0 to 1.",
-    since: SINCE,
-  }),
-  part("Deep dive", DeepDive, {
-    id: "A name for it, in kebab-case, such as `two-tabs`.",
-    title: "The problem, and not its solution: `Two tabs edit one note`.",
-    about:
-      'What it is about: `["followUp.two-tabs", "guard.notes", "race"]`. Write `followUp`, `decision`, `question` or `request` with an ID; `store`, `key`, `cache`, `guard`, `replicas` or `timing` with the name of data; or a check such as `hotKey` or `crash`.',
   }),
   part("Section", WrittenSection, {
     id: "The section of the interview that you add to.",
@@ -96,7 +75,6 @@ export const INTERVIEW_PARTS: readonly DescribedPart[] = [
       'What the question takes for granted. It is asked only if the candidate\'s worksheet meets all these conditions: `[{ "step": "read notes", "at": ["cache"] }]`.',
     when: "Asks the question first, but only while a row or a slot of the worksheet is empty: `blank(storage)`.",
     shared: "Set it if the question fits any problem. It is then asked after the others.",
-    since: SINCE,
   }),
   part("Rated skill", Rubric, {
     id: "A name under which ratings are stored, such as `tradeOffs`.",
@@ -109,15 +87,4 @@ export const INTERVIEW_PARTS: readonly DescribedPart[] = [
     senior: "The rating, from 1 to 4, that is expected of a senior candidate.",
     staff: "The rating, from 1 to 4, that is expected of a staff candidate.",
   }),
-  part(
-    "Fix with keywords",
-    NamedKeywords,
-    {
-      say: `${FOR_ONE_DIAGRAM} The fix, as the answer key words it.`,
-      any: `${FOR_ONE_DIAGRAM} The words that show that a candidate has named the fix.`,
-      id: `${FOR_ONE_DIAGRAM} A name for the fix.`,
-      weight: `${FOR_ONE_DIAGRAM} How much the fix counts, relative to the others.`,
-    },
-    ["say", "any", "id", "weight"],
-  ),
 ];

@@ -1,6 +1,6 @@
 import { Question, Request } from "../../task/design-parts.ts";
 import { LogicOption, LogicQuestion } from "../../task/logic-question.ts";
-import { type DescribedPart, part, SINCE_EDITION } from "./part.ts";
+import { type DescribedPart, part } from "./part.ts";
 
 const Option = Question.shape.options.element;
 
@@ -20,8 +20,6 @@ export const REQUEST_PARTS: readonly DescribedPart[] = [
     maxAge: "How long the reply may let a client cache it: `1 * minute`.",
     clientPeriod:
       "How often one client makes it, such as `4 * second` for a position report. A client whose `loop every` is slower then sends several at once.",
-    coreSinceEdition:
-      "Makes an optional request a core request from this edition on. Use it if leaving the request out breaks a safety guarantee.",
     isInternal: "Set it if a timer or a queue starts the request, and no user waits for it.",
     ways: 'The ways to serve it, each with its steps and how often they are taken per request: `[{ "read feeds": 1 }, { "read follows": 1, "read posts": "avgFollows" }]`. A design must take all steps of one way, and the first way that fits sets the counts.',
     counts:
@@ -41,16 +39,16 @@ export const REQUEST_PARTS: readonly DescribedPart[] = [
     creates:
       "Data whose new rows get an ID that might collide. kata asks where that ID comes from.",
     possibleIds:
-      "How many IDs there are for what it `creates`, if they must be short: `62 ^ 7`. From the second edition, a kind of ID that needs more fails.",
+      "How many IDs there are for what it `creates`, if they must be short: `62 ^ 7`. A kind of ID that needs more fails.",
     contested:
-      "Data of which two requests may want the same row at once, such as a seat. Its write needs a guard against that race. From the third edition, so does a job that reads such a row and changes it, or that ends one of the `claims`.",
+      "Data of which two requests may want the same row at once, such as a seat. Its write needs a guard against that race. So does a job that reads such a row and changes it, or that ends one of the `claims`.",
     compares:
-      'From the fourth edition: for each kind of data, the column that a conditional write must test, and then any substitutes: `{ "seats": ["status", "heldBy"] }`.',
+      'For each kind of data, the column that a conditional write must test, and then any substitutes: `{ "seats": ["status", "heldBy"] }`.',
     together: "Writes that a crash must not separate for good.",
     races:
-      "From the third edition: further writes of this request that can meet another write of the same row. Unlike `contested`, it adds nothing to the worksheet, so `task` must make the guarantee.",
+      "Further writes of this request that can meet another write of the same row. Unlike `contested`, it adds nothing to the worksheet, so `task` must make the guarantee.",
     private:
-      "Set it if no other user may get the answer. From the third edition, kata asks who shares a copy of it in a CDN, in a gateway's cache, or in a cache that `replaces` work or a call.",
+      "Set it if no other user may get the answer. Kata asks who shares a copy of it in a CDN, in a gateway's cache, or in a cache that `replaces` work or a call.",
     deadlines:
       'For each step, how long a timer or a batch may delay it: `{ "write index": "1 * minute" }`. It also binds a job that takes the step, and the quickest way decides.',
     flaws:
@@ -60,7 +58,6 @@ export const REQUEST_PARTS: readonly DescribedPart[] = [
     data: "The data that must not be written alone.",
     other: "The data that must be written earlier, in the same transaction, or by a repair.",
     why: "What goes wrong otherwise, which the finding quotes.",
-    sinceEdition: SINCE_EDITION,
   }),
   part("Race", Request.shape.races.unwrap().element, {
     data: "The data that the request changes. If the request has read that data before, its write needs a guard. A write that only sets columns, adds or inserts needs none.",
@@ -71,7 +68,6 @@ export const REQUEST_PARTS: readonly DescribedPart[] = [
   }),
   part("Private answer", Request.shape.private.unwrap(), {
     data: 'The data that makes the answer private: `["carts"]`, but not the prices beside it.',
-    sinceEdition: SINCE_EDITION,
   }),
   part("Devices", Request.shape.devices.unwrap(), {
     count: "How many devices wait at once: `dau / 10`.",
@@ -91,7 +87,6 @@ export const REQUEST_PARTS: readonly DescribedPart[] = [
       "The step that must be finished first: `write payments`. To start it without waiting for it, or in parallel, is not enough.",
     next: "The step that may begin only then: `call provider`.",
     why: "What goes wrong in the other order, which the finding quotes: `a crash leaves a charge that nobody knows of`.",
-    sinceEdition: SINCE_EDITION,
   }),
   part("Flaw", Request.shape.flaws.unwrap().element, {
     when: 'The step that is at fault: `{ "step": "read balances", "at": ["cache"] }`.',
@@ -102,7 +97,6 @@ export const REQUEST_PARTS: readonly DescribedPart[] = [
       "The skill that a design with this flaw lacks, such as `races`. Without it, the flaw counts toward no skill in a learner's progress.",
     isQuestion:
       "Set it if the step is only suspect. The report then shows `why` as a question, which still prevents a pass.",
-    sinceEdition: SINCE_EDITION,
   }),
   part("Question", Question, {
     ask: "The question: `A bug has ruined the search index. How do you get it back?`",
@@ -114,12 +108,10 @@ export const REQUEST_PARTS: readonly DescribedPart[] = [
       "Set it if no worksheet may pass without a correct answer. Otherwise, a wrong or missing answer only costs points.",
     at: "Conditions that attach the question to a step. It is asked at the first step that matches, and answered there as `[<question>=<option's id>]`. A design without such a step is not asked. Without `at`, the candidate ticks an option on the worksheet.",
     about:
-      "The request that it is about, if that is no core request. From the third edition on, a design that leaves the request out is not asked.",
-    lastEdition:
-      "The last edition of the rules that reads an answer to it. With 3, it becomes a spoken follow-up in the fourth, whose model answer is made of its options.",
+      "The request that it is about, if that is no core request. A design that leaves the request out is not asked.",
     assumes: "What a pass assumes, since no step shows it: `readers skip expired rows`.",
     unsupported:
-      "What breaks in a design that has the `needs` of no correct option: `a lost index cannot be rebuilt`. With `lastEdition: 3`, such a design fails in the fourth edition. Correct options without needs are left out.",
+      "What breaks in a design that has the `needs` of no correct option: `a lost index cannot be rebuilt`. In `followUpQuestions`, such a design fails. Correct options without needs are left out.",
   }),
   part("Answer to a question", Option, {
     text: "The answer, as a sentence.",
@@ -131,7 +123,7 @@ export const REQUEST_PARTS: readonly DescribedPart[] = [
     unsupported:
       "What breaks if a step gives this correct answer by `saidBy`, but the design lacks its `needs`: `no feed shows a celebrity's tweet`. With it, such a step is held to this answer.",
     saidBy:
-      'Attributes of the step that already give this answer, so that kata does not ask: `{ "fail": ["skip"], "timeout": ["<300ms"] }`. A step that gives a wrong answer this way fails in every edition.',
+      'Attributes of the step that already give this answer, so that kata does not ask: `{ "fail": ["skip"], "timeout": ["<300ms"] }`. If the answer needs nothing else, a step that names it may leave them out. A step that gives a wrong answer this way fails.',
     saidByStatus:
       'The statuses of an operation that already give this answer, so that it needs no tick: `{ "getUrl": ["302"] }`.',
     isBelieved:
@@ -144,7 +136,6 @@ export const REQUEST_PARTS: readonly DescribedPart[] = [
     anyOf:
       "Conditions that meet the need. One of them is enough. If none holds, kata asks “Which step does this?” where a step differs only by having the candidate's own name for the data, or by being in a request's background work instead of a job. Worksheets store that answer under the need's place in the list, so add new needs at the end.",
     show: "How to show it in a design. With this text, an unmet need is put to the candidate as a question. Without it, the answer is marked wrong.",
-    sinceEdition: SINCE_EDITION,
   }),
   part("Question about logic", LogicQuestion, {
     ask: "The question, as an interviewer would put it.",

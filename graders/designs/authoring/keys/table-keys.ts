@@ -1,7 +1,7 @@
 import { Lookup } from "../../task/lookup.ts";
 import { RangeRead } from "../../task/range-read.ts";
 import { Column, Entity } from "../../task/system.ts";
-import { type DescribedPart, part, SINCE, SOURCE, SINCE_EDITION } from "./part.ts";
+import { type DescribedPart, part, SOURCE } from "./part.ts";
 
 export const TABLE_PARTS: readonly DescribedPart[] = [
   part("Entity", Entity, {
@@ -29,7 +29,6 @@ export const TABLE_PARTS: readonly DescribedPart[] = [
     describesFiles:
       "Set it if each row stands for a file. A design then fails if it keeps the file's bytes in the row.",
     source: SOURCE,
-    since: SINCE,
   }),
   part("Column", Column, {
     name: "The column's name in your answer, such as `userID`. Lookups and indexes refer to it.",
@@ -44,7 +43,6 @@ export const TABLE_PARTS: readonly DescribedPart[] = [
     isMoney: "Set it for an amount of money, which a candidate must not store as a float.",
     unlessKeyedBy:
       "Names of other columns. A table whose primary key begins with one of them does not need this column.",
-    since: SINCE,
   }),
   part("Lookup", Lookup, {
     in: 'The requests that make this read, themselves or in their consumers: `["list"]`.',
@@ -71,6 +69,5 @@ export const TABLE_PARTS: readonly DescribedPart[] = [
     finds: "What the request needs, in words that name no column: `the jobs that are due`.",
     isOnlyIfPolled:
       "Set it if a design may get the IDs elsewhere, as from a scheduler. Only the first step of a timer is then judged.",
-    sinceEdition: SINCE_EDITION,
   }),
 ];

@@ -1,56 +1,44 @@
-import { Keywords, Requirement, System } from "../../task/system.ts";
-import { type DescribedPart, FOR_ONE_DIAGRAM, part, SINCE, SOURCE } from "./part.ts";
+import { Requirement, System, Keywords } from "../../task/system.ts";
+import { type DescribedPart, part, SOURCE } from "./part.ts";
 import { WrittenAssumption, WrittenDefinition, WrittenEstimate } from "./written-definition.ts";
 
-export const DEFINITION: DescribedPart = part(
-  "Definition",
-  WrittenDefinition,
-  {
-    $schema:
-      "Where an editor finds this help. If it is `../system.schema.json`, `kata worksheet verify` keeps that file up to date. It has no effect on grades.",
-    slug: "The name that commands use, such as `ticket-booking`. It must be the file's name without `.json`.",
-    title: "The name that people read, such as `Ticket booking`.",
-    version:
-      "Start with 1. Raise it when you change a design problem that is in use, and record the change with `since` or `earlier`, so that stored worksheets keep their grades.",
-    level:
-      "How hard the design problem is. Lists are sorted by it, and a mock interview chooses its problem by it.",
-    source:
-      "The default `source` of every part: `kata` if the problem is your own, or `seed` or `course` if it is from one of `sources`. Without it, each assumption and estimate needs its own.",
-    prompt: "All that the candidate is told at the start, in one to three sentences.",
-    clarifications: "What the interviewer answers when the candidate asks about the problem.",
-    requirements: "What the system must do, how well, and what it might do later.",
-    assumptions:
-      "The numbers that the candidate is given, each under a name that formulas use, such as `dau`.",
-    estimates:
-      "The numbers that the candidate works out, each under a name that other formulas can use, such as `writeRps`.",
-    entities: "The tables of your data model. A candidate's tables are compared with them.",
-    operations: "The operations of your API. A candidate's API is compared with them.",
-    design:
-      "The data, the requests and the load from which kata computes what a candidate's design does. Every new definition needs it. Your own design is in `<slug>/answer.md`.",
-    decisions: "The trade-offs that the interviewer asks about.",
-    bottlenecks:
-      "What can go wrong, and what you do about it. Only an answer key without `task.md` lists them.",
-    twists:
-      "Changes of the requirements, one of which interrupts an interview. Add new twists at the end, because a saved interview refers to a twist by its position.",
-    deepDives: "Accepted for older packs. A mock interview poses the challenges instead.",
-    sections:
-      "Your additions to the eight sections of an interview. List only the sections that you change, each with only the keys that you change.",
-    rubric:
-      "The skills that a person or an assistant rates after an interview. Leave it out to use kata's rubric, which it would replace.",
-    katas:
-      "The katas to practice, most useful first. The answer key lists five. The list may be empty.",
-    pitfalls:
-      "Common mistakes, each as a sentence. Only an answer key without `task.md` lists them.",
-    sources: "Where your facts come from, such as books or articles. The answer key lists them.",
-    conventions: "How sizes are printed. Leave it out for powers of 1,000.",
-    earlier:
-      'For each earlier version, the values in which it differed from the next, by their paths: `{ "1": { "assumptions.dau.value": "5M" } }`. A path names a list element by its ID or index, and `null` means that the part did not exist.',
-    components: `${FOR_ONE_DIAGRAM} The boxes of the answer's diagram.`,
-    edges: `${FOR_ONE_DIAGRAM} The arrows of the answer's diagram.`,
-    flows: `${FOR_ONE_DIAGRAM} The paths that a candidate's diagram must have.`,
-  },
-  ["components", "edges", "flows"],
-);
+export const DEFINITION: DescribedPart = part("Definition", WrittenDefinition, {
+  $schema:
+    "Where an editor finds this help. If it is `../system.schema.json`, `kata worksheet verify` keeps that file up to date. It has no effect on grades.",
+  slug: "The name that commands use, such as `ticket-booking`. It must be the file's name without `.json`.",
+  title: "The name that people read, such as `Ticket booking`.",
+  version:
+    "Start with 1. Raise it when you change a design problem that is in use, so that a class and a friend's guide notice the change. Every worksheet is graded by the problem as it is now.",
+  level:
+    "How hard the design problem is. Lists are sorted by it, and a mock interview chooses its problem by it.",
+  source:
+    "The default `source` of every part: `kata` if the problem is your own, or `seed` or `course` if it is from one of `sources`. Without it, each assumption and estimate needs its own.",
+  prompt: "All that the candidate is told at the start, in one to three sentences.",
+  clarifications: "What the interviewer answers when the candidate asks about the problem.",
+  requirements: "What the system must do, how well, and what it might do later.",
+  assumptions:
+    "The numbers that the candidate is given, each under a name that formulas use, such as `dau`.",
+  estimates:
+    "The numbers that the candidate works out, each under a name that other formulas can use, such as `writeRps`.",
+  entities: "The tables of your data model. A candidate's tables are compared with them.",
+  operations: "The operations of your API. A candidate's API is compared with them.",
+  design:
+    "The data, the requests and the load from which kata computes what a candidate's design does. Every new definition needs it. Your own design is in `<slug>/answer.md`.",
+  decisions: "The trade-offs that the interviewer asks about.",
+  bottlenecks:
+    "What can go wrong, and what you do about it. Only an answer key without `task.md` lists them.",
+  twists:
+    "Changes of the requirements, one of which interrupts an interview. Add new twists at the end, because a saved interview refers to a twist by its position.",
+  sections:
+    "Your additions to the eight sections of an interview. List only the sections that you change, each with only the keys that you change.",
+  rubric:
+    "The skills that a person or an assistant rates after an interview. Leave it out to use kata's rubric, which it would replace.",
+  katas:
+    "The katas to practice, most useful first. The answer key lists five. The list may be empty.",
+  pitfalls: "Common mistakes, each as a sentence. Only an answer key without `task.md` lists them.",
+  sources: "Where your facts come from, such as books or articles. The answer key lists them.",
+  conventions: "How sizes are printed. Leave it out for powers of 1,000.",
+});
 
 export const TASK_PARTS: readonly DescribedPart[] = [
   DEFINITION,
@@ -65,19 +53,11 @@ export const TASK_PARTS: readonly DescribedPart[] = [
       "For an `extended` requirement, the request of `design` that cannot do without it. The interviewer then says that it is in scope.",
     noApi: "Why no operation serves this functional requirement, such as `a nightly job does it`.",
     source: SOURCE,
-    since: SINCE,
   }),
-  part(
-    "Keywords",
-    Keywords,
-    {
-      any: "The words and phrases, of which one is enough. A `*` matches any word ending. Instead of this whole object, you can write just this list.",
-      id: `${FOR_ONE_DIAGRAM} A name for the idea.`,
-      say: `${FOR_ONE_DIAGRAM} How a report calls the idea.`,
-      weight: `${FOR_ONE_DIAGRAM} How much the idea counts, relative to the others.`,
-    },
-    ["id", "say", "weight"],
-  ),
+  part("Keywords", Keywords, {
+    any: "The words and phrases, of which one is enough. A `*` matches any word ending. Instead of this whole object, you can write only this list.",
+    say: "How the interviewer calls the requirement in a question about it: `book a ride`.",
+  }),
   part("Assumption", WrittenAssumption, {
     label: "What the worksheet calls the number: `Daily active users`.",
     kind: "What the number measures. Examples: `count` 10M, `ratio` 20%, `bytes` 1 KB, `duration` 5 years, `rate` 100/s, `bandwidth` 10 MB/s.",
@@ -86,7 +66,6 @@ export const TASK_PARTS: readonly DescribedPart[] = [
     max: "The highest plausible value, written like `value`.",
     note: "A remark on the number, for the answer key. Leave out the final period.",
     source: SOURCE,
-    since: SINCE,
   }),
   part("Estimate", WrittenEstimate, {
     label:
@@ -104,7 +83,6 @@ export const TASK_PARTS: readonly DescribedPart[] = [
     seedFigure:
       "The number that your source gives, such as `12 K/s`. It is required unless `source` is `kata`, and rejected if it is.",
     note: "A remark on the number. It is required if `seedFigure` differs from the result by more than 2.5%, and must then say why.",
-    since: SINCE,
   }),
   part("Tolerance", WrittenEstimate.shape.tolerance.unwrap(), {
     full: "An answer within this factor of the correct value earns full credit, such as `1.25`.",

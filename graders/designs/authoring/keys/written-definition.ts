@@ -2,7 +2,7 @@ import { z } from "zod";
 import { DesignTask } from "../../task/design-parts.ts";
 import { Id } from "../../task/fields.ts";
 import { Section } from "../../task/interview-parts.ts";
-import { Assumption, Earlier, Estimate, Source, System } from "../../task/system.ts";
+import { Assumption, Estimate, Source, System } from "../../task/system.ts";
 
 /* Schemas for a definition as its author writes it. open/read-system.ts adds the defaults to make a `System`. */
 
@@ -20,8 +20,7 @@ export const WrittenDefinition = z.strictObject({
   source: Source.optional(),
   assumptions: z.record(Id, WrittenAssumption),
   estimates: z.record(Id, WrittenEstimate),
-  design: WrittenDesign.optional(),
+  design: WrittenDesign,
   sections: z.array(WrittenSection).optional(),
   rubric: System.shape.rubric.optional(),
-  earlier: Earlier.optional(),
 });

@@ -9,11 +9,11 @@ import {
   readDefinitionFile,
   readStatementFile,
 } from "../../task/read-definition-file.ts";
-import { type PackedSystem, unpackSystem } from "../../task/shared-parts.ts";
 import type { System } from "../../task/system.ts";
 
 /** A definition that was validated at build time, with the hash of its source text. */
-export interface CheckedSystem extends PackedSystem {
+export interface CheckedSystem {
+  readonly system: System;
   readonly sourceHash: string;
 }
 
@@ -21,7 +21,7 @@ export interface CheckedSystem extends PackedSystem {
 export function readCheckedSystem(file: string): System | undefined {
   const checked = readCheckedFile(basename(file, ".json"));
   return checked !== undefined && checked.sourceHash === hashSources(file)
-    ? unpackSystem(checked)
+    ? checked.system
     : undefined;
 }
 

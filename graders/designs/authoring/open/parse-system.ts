@@ -16,7 +16,7 @@ type Issue = z.core.$ZodIssue;
 
 const MISSING = "is missing";
 /** Top-level keys that a file may have, and that are removed before validation. */
-const KEYS_OF_FILE = ["$schema", "source", "earlier"];
+const KEYS_OF_FILE = ["$schema", "source"];
 const TYPES: Readonly<Record<string, string>> = {
   string: "text in quotes",
   number: "a number without quotes",

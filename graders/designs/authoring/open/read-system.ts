@@ -2,30 +2,30 @@ import { readFileSync } from "node:fs";
 import { basename } from "node:path";
 import { withComputedFigures } from "../../render/figures/definition-figures.ts";
 import { invalidFile } from "../../task/definition-error.ts";
-import { type DefinitionProblem, DefinitionText, type Place } from "../../task/definition-text.ts";
+import { type DefinitionProblem, DefinitionText } from "../../task/definition-text.ts";
 import type { DesignTask } from "../../task/design-parts.ts";
+import { dropOldKeys } from "../../task/drop-old-keys.ts";
 import { INTERVIEW_FILE } from "../../task/find-systems.ts";
 import {
   readAnswerFile,
   readDefinitionFile,
-  readEarlierAnswer,
   readStatementFile,
 } from "../../task/read-definition-file.ts";
-import { Earlier, Source, type System } from "../../task/system.ts";
+import { Source, type System } from "../../task/system.ts";
 import { findUncomputable } from "./find-uncomputable.ts";
 import { parseSystem, type PlacedProblem } from "./parse-system.ts";
+import { KataError } from "../../../model/kata-error.ts";
+import { withSoleReaderLimits } from "../../task/sole-reader-limits.ts";
 
-/** The values in which an earlier version differs from the next, by path. Null means that the value was absent. */
-type Differences = Readonly<Record<string, unknown>>;
-/**
- * The contents of `answer.md` and `task.md`, which are merged into a definition. Earlier versions get no statement,
- * because `task.md` describes the current requirements.
- */
+/** The contents of `answer.md` and `task.md`, which are merged into a definition. */
 type Texts = Pick<DesignTask, "answer" | "statement">;
 
-/** @throws KataError `definition-invalid`, with one problem per line. */
+/** @throws KataError `definition-invalid`, with one problem per line, or `problem-without-design`. */
 export function readSystem(file: string): System {
   const text = new DefinitionText(readDefinitionFile(file));
+  // Definitions for the first worksheet format had the paths of a flowchart in place of a design.
+  if (isRecord(text.value) && "flows" in text.value && !("design" in text.value))
+    throw new KataError("problem-without-design", { slug: basename(file, ".json"), file });
   const read = checkDefinition(file, text);
   const problems = Array.isArray(read) ? read : withLines(findUncomputable(read), text);
   if (Array.isArray(read) || problems.length > 0)
@@ -36,7 +36,7 @@ export function readSystem(file: string): System {
 /** The system that the text defines, or all of its syntax and schema errors. */
 export function checkDefinition(file: string, text: DefinitionText): System | DefinitionProblem[] {
   if (text.syntaxProblem !== undefined) return [text.syntaxProblem];
-  const read = parseVersions(text.value, file);
+  const read = parseFile(text.value, file);
   return Array.isArray(read) ? withLines(read, text) : read;
 }
 
@@ -46,65 +46,26 @@ function withLines(problems: readonly PlacedProblem[], text: DefinitionText): De
     .toSorted((a, b) => a.line - b.line);
 }
 
-function parseVersions(value: unknown, file: string): System | PlacedProblem[] {
-  if (!isRecord(value)) return parseVersion(value, { answer: "" }, file);
+function parseFile(value: unknown, file: string): System | PlacedProblem[] {
+  if (!isRecord(value)) return parseDefinition(value, { answer: "" }, file);
   if (!Source.optional().safeParse(value["source"]).success)
     return [
       { place: ["source"], message: `source: must be one of: ${Source.options.join(", ")}.` },
     ];
-  const { $schema: _forEditors, earlier = {}, ...definition } = value;
+  const { $schema: _forEditors, ...definition } = value;
   const statement = readStatementFile(file);
   const texts = { answer: readAnswerFile(file), ...(statement !== undefined && { statement }) };
-  const system = parseVersion(definition, texts, file);
-  return Array.isArray(system) ? system : withEarlier(system, definition, earlier, file);
+  return parseDefinition(definition, texts, file);
 }
 
-/** Reconstructs the earlier versions, newest first, by applying each one's differences to the version after it. */
-function withEarlier(
-  system: System,
-  definition: object,
-  written: unknown,
-  file: string,
-): System | PlacedProblem[] {
-  const problem = (place: Place, message: string): PlacedProblem => ({
-    place,
-    message: `${place.slice(0, 2).join(".")}: ${message}`,
-  });
-  const { data: versions } = Earlier.safeParse(written);
-  if (versions === undefined)
-    return [
-      problem(["earlier"], "must give, for each version's number, its values by their paths"),
-    ];
-  const earlier: Record<string, Partial<System>> = {};
-  let answer = readAnswerFile(file);
-  for (const [version, differences] of Object.entries(versions).toReversed()) {
-    const unknown = restoreEarlier(definition, differences);
-    if (unknown !== undefined)
-      return [problem(["earlier", version, unknown], `there is no "${unknown}"`)];
-    answer = readEarlierAnswer(file, version) ?? answer;
-    const older = parseVersion(definition, { answer }, file);
-    if (Array.isArray(older))
-      return older.map(({ place, message }) => {
-        const path = Object.keys(differences).find((it) =>
-          `${place.join(".")}.`.startsWith(`${it}.`),
-        );
-        return problem(["earlier", version, path ?? ""], message);
-      });
-    const isChanged = ([name, field]: [string, unknown]): boolean =>
-      JSON.stringify(field) !== JSON.stringify(Reflect.get(system, name));
-    // Fill placeholders from the current version, since an older version may lack the values they refer to.
-    earlier[version] = Object.fromEntries(
-      Object.entries(withComputedFigures(older, system)).filter(isChanged),
-    );
-  }
-  return Object.keys(earlier).length === 0 ? system : { ...system, earlier };
-}
-
-function parseVersion(written: unknown, texts: Texts, file: string): System | PlacedProblem[] {
+function parseDefinition(written: unknown, texts: Texts, file: string): System | PlacedProblem[] {
   const slug = basename(file, ".json");
-  const system = parseSystem(withShared(withSource(withTexts(written, texts))));
+  const definition = structuredClone(written);
+  if (isRecord(definition)) dropOldKeys(definition);
+  const system = parseSystem(withShared(withSource(withTexts(definition, texts))));
   if (Array.isArray(system)) return system;
-  if (system.slug === slug) return withComputedFigures(system);
+  if (system.slug === slug)
+    return withComputedFigures({ ...system, design: withSoleReaderLimits(system.design) });
   return [{ place: ["slug"], message: `slug is "${system.slug}" but the file is ${slug}.json` }];
 }
 
@@ -168,35 +129,4 @@ function mergeSection(shared: SharedSection, own: Record<string, unknown>): obje
 
 function isRecord(value: unknown): value is Record<string, unknown> {
   return typeof value === "object" && value !== null && !Array.isArray(value);
-}
-
-/**
- * Mutates a definition's JSON to restore the values of an earlier version. A path such as `entities.links.columns.0`
- * names a list element by its ID, its letter or its index.
- * @returns the first path that does not exist, if any
- */
-function restoreEarlier(definition: object, differences: Differences): string | undefined {
-  for (const [path, value] of Object.entries(differences)) {
-    const steps = path.split(".");
-    const last = steps.pop() ?? "";
-    const parent = steps.reduce<unknown>(childOf, definition);
-    if (typeof parent !== "object" || parent === null || last === "__proto__") return path;
-    if (!Array.isArray(parent)) {
-      if (value === null) Reflect.deleteProperty(parent, last);
-      else Reflect.set(parent, last, structuredClone(value));
-      continue;
-    }
-    const at = parent.indexOf(childOf(parent, last));
-    const restored = value === null ? [] : [structuredClone(value)];
-    if (at === -1) parent.push(...restored);
-    else parent.splice(at, 1, ...restored);
-  }
-  return undefined;
-}
-
-function childOf(parent: unknown, step: string): unknown {
-  if (typeof parent !== "object" || parent === null) return undefined;
-  if (Object.hasOwn(parent, step)) return Reflect.get(parent, step);
-  if (!Array.isArray(parent)) return undefined;
-  return parent.find((it) => childOf(it, "id") === step || childOf(it, "letter") === step);
 }

@@ -2,6 +2,7 @@ import { readFileSync } from "node:fs";
 import { dirname, resolve } from "node:path";
 import { isFile } from "../../../files/look-up.ts";
 import { replaceFile } from "../../../files/replace-file.ts";
+import { decodeLossy } from "../../../model/decode-text.ts";
 import { DefinitionText } from "../../task/definition-text.ts";
 import { readDefinitionFile } from "../../task/read-definition-file.ts";
 import { editorSchema } from "../keys/editor-schema.ts";
@@ -34,6 +35,7 @@ export function refreshEditorSchema(definitionFile: string): boolean {
 /** Whether a file has this JSON, ignoring whitespace, which a formatter or git may have changed. */
 function hasContent(file: string, schema: object): boolean {
   return (
-    JSON.stringify(new DefinitionText(readFileSync(file, "utf8")).value) === JSON.stringify(schema)
+    JSON.stringify(new DefinitionText(decodeLossy(readFileSync(file))).value) ===
+    JSON.stringify(schema)
   );
 }

@@ -6,7 +6,6 @@ import { PACKAGE_ROOT } from "../../../files/package-root.ts";
 import { pathFrom } from "../../../files/path-from.ts";
 import { createFile, isMissingOrEmpty } from "../../../files/replace-file.ts";
 import { fillTemplate } from "../../render/fill-template.ts";
-import { NEWEST_EDITION } from "../../task/editions/editions.ts";
 import { ownSystemsFolder } from "../../task/find-systems.ts";
 import { folderOf } from "../../task/read-definition-file.ts";
 import { editorSchemaFile, refreshEditorSchema } from "./editor-schema-file.ts";
@@ -45,7 +44,7 @@ export function writeScaffold(root: string, slug: string, title: string): string
   return definition;
 }
 
-/** The text of a new definition. It pins the newest edition of the rules, so later rules cannot fail its answer. */
+/** The text of a new definition. */
 export function scaffoldDefinition(slug: string, title: string): string {
-  return fillTemplate("new/system.json.hbs", { slug, title, edition: NEWEST_EDITION.number });
+  return fillTemplate("new/system.json.hbs", { slug, title });
 }

@@ -49,7 +49,7 @@ function undrawnTechniques({ design, bottlenecks }: System, { blueprint }: Calcu
   const claims: { text: string; place?: Problem["place"] }[] = [
     ...paragraphs.filter((it) => !it.startsWith(WHAT_DOES_NOT_WORK)).map((text) => ({ text })),
     ...bottlenecks.map(({ id, fixes }) => ({
-      text: fixes.map(({ say }) => say).join(", "),
+      text: fixes.join(", "),
       place: ["bottlenecks", id],
     })),
     ...(design?.challenges ?? []).map(({ id, techniques: [text = ""] }) => ({
@@ -71,7 +71,7 @@ function undrawnTechniques({ design, bottlenecks }: System, { blueprint }: Calcu
 }
 
 function unusedTables(system: System, ours: Calculation): Advice[] {
-  const { statement, answer = "" } = system.design ?? {};
+  const { statement, answer } = system.design;
   const printed = statement === undefined ? system.entities : tablesOfStory(system, ours);
   return printed
     .filter((it) => boxesOf(it, ours).length === 0 && !answer.includes(`\`${tableName(it)}\``))

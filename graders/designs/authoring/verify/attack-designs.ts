@@ -23,7 +23,7 @@ export function attackDesigns(
   answer: DesignSheet,
   others: readonly DesignTask[],
 ): Map<string, DesignSheet> {
-  const { task, format } = subject;
+  const { task } = subject;
   const blueprint = blueprintOf(subject, answer);
   const kindOf = (name: string): Box["kind"] =>
     blueprint.design.boxes.find((box) => box.name === name)?.kind ?? "service";
@@ -48,7 +48,7 @@ export function attackDesigns(
     ],
     [
       "every box calling every other",
-      sized(withChanges(answer, ["## Requests", ...mesh].join("\n"), format)),
+      sized(withChanges(answer, ["## Requests", ...mesh].join("\n"))),
     ],
     [
       "one box for everything",
@@ -70,7 +70,7 @@ export function attackDesigns(
       (way) =>
         [
           `a stock template (${way === 0 ? "first" : "last"} ways)`,
-          sized(withChanges(answer, stockDesign(blueprint, way), format)),
+          sized(withChanges(answer, stockDesign(blueprint, way))),
         ] as const,
     ),
     ...others.map(

@@ -11,6 +11,7 @@ import type { Trial } from "./formats.ts";
 import { locateFinding, placeInModel } from "./locate-findings.ts";
 import { misspelledNames } from "./misspelled-names.ts";
 import type { Problem } from "./problem.ts";
+import { readDesign } from "../../sheet/read-design.ts";
 
 /** Reports unreadable or inexact lines in `answer.md`, or in the answer to an earlier version. */
 export function checkReadable(subject: Subject, name: string, text: string): Problem[] {
@@ -24,7 +25,7 @@ export function checkReadable(subject: Subject, name: string, text: string): Pro
     return [problem(1, "This file is missing or empty.", "Draw your own design in it.")];
   const misspelled = misspelledNames(subject, name, text);
   if (misspelled.length > 0) return misspelled;
-  const { problems, proposals } = subject.format.read(subject, parseDesignFile(text));
+  const { problems, proposals } = readDesign(subject, parseDesignFile(text));
   return [...problems, ...proposals.map((it) => ({ ...it, line: it.lines[0] ?? 1 }))].map((it) =>
     problem(
       it.line,
@@ -62,7 +63,7 @@ export function checkAnswer(subject: Subject, { model, grade, folder }: Trial): 
             fix: "Correct your own table or operation, or what the definition asks of it.",
           })),
   );
-  if (problems.length > 0 || verdict === null) return problems;
+  if (problems.length > 0) return problems;
   return [
     ...untestedIncidents(task, checks),
     ...unpassedChallenges(task, verdict),

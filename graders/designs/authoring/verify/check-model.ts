@@ -9,7 +9,7 @@ import type { Problem } from "./problem.ts";
 
 /** Checks that the model answer parses and earns every automatically graded point. */
 export function checkModel(system: System, model: Worksheet, report: WorksheetReport): Problem[] {
-  const unreadable = [...report.problems, ...report.diagram.unreadable];
+  const unreadable = [...report.problems, ...report.design.problems];
   return [
     ...lostPoints(report).map((point) => ({
       check: "model",
@@ -31,13 +31,8 @@ function findingsIn(point: string, { design }: WorksheetReport): string {
   return findings.length === 0 ? "" : `: ${findings.map(statementOf).join(" ")}`;
 }
 
-function adviceOn(
-  point: string,
-  { api, dataModel, diagram: { verdict } }: WorksheetReport,
-): string {
+function adviceOn(point: string, { api, dataModel }: WorksheetReport): string {
   const [part, id] = point.split(".");
-  const flow = verdict.flows.find((it) => it.id === id);
-  const boxes = verdict.boxes.map(({ label, role }) => `${label} = ${role}`).join("; ");
   switch (part) {
     case "api": {
       const lacking = api.operations.find((it) => it.id === id)?.lacking ?? [];
@@ -47,14 +42,6 @@ function adviceOn(
     }
     case "dataModel":
       return `It needs ${dataModel.entities.find((it) => it.id === id)?.missingKeys.join(", ")}: a table must have a primary key, and a column that it is partitioned by must be in a key or an index.`;
-    case "singlePoints":
-      return `Give replicas or redundancy to: ${flow?.singlePoints.map(({ label }) => label).join(", ")}.`;
-    case "flows":
-      return `Edges must lead along ${flow?.wanted}, and labels must tell the roles. They were read as: ${boxes}.`;
-    case "roles":
-      return `No label reads as: ${verdict.missingRoles.join(", ")}. They were read as: ${boxes}.`;
-    case "forbidden":
-      return `${verdict.forbidden.map((it) => textOf(it, "terminal")).join(" ")} Put a service between them.`;
     case "design":
       return "Correct the design in answer.md, or what the problem asks of it.";
     default:

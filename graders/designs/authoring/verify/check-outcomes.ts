@@ -17,7 +17,6 @@ import {
   valuesOf,
 } from "../../walk-through/script.ts";
 import { failsByScript, SCRIPT_CHECK } from "../../walk-through/section-script.ts";
-import { mayHaveLapsed } from "./lapsed-claims.ts";
 
 /** The findings to ignore, since a walk-through need not draw every request or answer every question. */
 export const LEFT_OPEN: readonly string[] = ["requests-undrawn", "not-answered"];
@@ -30,13 +29,13 @@ export function checkOutcomes(stage: StageScene): ScriptProblem[] {
   const ofCulprit = culpritProblem(stage);
   const ofStage =
     ofCulprit === undefined
-      ? claimAt(stage, claimOf(stage), stageProblem(stage))
+      ? at(stage, claimOf(stage), stageProblem(stage))
       : at(stage, "at", ofCulprit);
   return [
     ...ofStage,
     ...[stage, ...stage.fixes].flatMap((scene) => at(scene, "fails", scriptProblem(scene))),
     ...stage.fixes.flatMap((fix) =>
-      claimAt(fix, fix.outcome === "fails" ? claimOf(fix) : "result", fixProblem(fix, stage)),
+      at(fix, fix.outcome === "fails" ? claimOf(fix) : "result", fixProblem(fix, stage)),
     ),
   ];
 }
@@ -51,17 +50,6 @@ export function findingsText(findings: readonly ReportedFinding[]): string {
 
 function at({ section }: Scene, name: DirectiveName, message: string | undefined): ScriptProblem[] {
   return message === undefined ? [] : [{ line: lineOfDirective(section, name), message }];
-}
-
-/**
- * Reports a wrong statement about a failure, cost or latency at the directive `name`. Sets `hasLapsed` if the
- * statement may have been true under an earlier release.
- */
-function claimAt(scene: Scene, name: DirectiveName, message: string | undefined): ScriptProblem[] {
-  const { section, judged } = scene;
-  const named = { fails: valuesOf(section, "fails"), rules: valuesOf(section, "rule") };
-  const hasLapsed = mayHaveLapsed(judged.subject.system, named);
-  return at(scene, name, message).map((problem) => ({ ...problem, hasLapsed }));
 }
 
 /** The directive to report an error at: the first of `fails:`, `rule:` and `at:` that the findings do not match. */

@@ -16,7 +16,7 @@ export function checkReferences(system: System): Problem[] {
   ];
 }
 
-/** Checks that `leadEstimates` names asked estimates. Not run on earlier versions, which may lack some. */
+/** Checks that `leadEstimates` names asked estimates. */
 export function checkLead(system: System): Problem[] {
   const asked = Object.keys(system.estimates).filter((id) => system.estimates[id]?.asked);
   return unknownNames(valuesAt(system, "design.leadEstimates.*"), "asked estimate", asked);
@@ -26,8 +26,6 @@ const LISTS = [
   "requirements",
   "entities",
   "operations",
-  "components",
-  "flows",
   "decisions",
   "bottlenecks",
   "rubric",
@@ -62,18 +60,15 @@ function checkIds(system: System): Problem[] {
 function checkNames(system: System): Problem[] {
   const assumptions = Object.keys(system.assumptions);
   const estimates = Object.keys(system.estimates);
-  const components = system.components.map(({ id }) => id);
   const requirements = system.requirements.map(({ id }) => id);
   const rows = [...estimates, ...SLOT_IDS, ...assumptions];
   const named = (...patterns: string[]): PlacedValue[] => valuesAt(system, ...patterns);
-  const ends = ["edges.*.from", "edges.*.to", "flows.*.from", "flows.*.via.*", "flows.*.to"];
   const blanks = named("sections.*.followUps.*.when").map(({ place, value }) => ({
     place,
     value: value.replace(/^blank\(|\)$/g, ""),
   }));
   return [
     ...unknownNames(named("operations.*.requirement"), "requirement", requirements),
-    ...unknownNames(named(...ends), "component", components),
     ...system.decisions.flatMap(({ id, choice, options }) =>
       unknownNames(
         [{ place: ["decisions", id, "choice"], value: choice }],

@@ -16,6 +16,7 @@ import { type GeneratedSlip, generateSlips } from "./generate-slips.ts";
 import { lostPoints, placeOfPoint } from "./lost-points.ts";
 import { lineOfField, type Problem } from "./problem.ts";
 import { applySlip, readWrongWorksheet } from "./wrong-worksheet.ts";
+import { designChecks } from "./design-checks.ts";
 
 /**
  * Checks that the model answer earns every automatically graded point, a blank worksheet none, and that each wrong
@@ -27,33 +28,31 @@ export async function checkSensitivity(
   formats: Formats,
 ): Promise<Sensitivity> {
   // Score all estimates here, so that mistakes in optional estimates are tested too.
-  const task = definition.design && { ...definition.design, leadEstimates: undefined };
+  const task = { ...definition.design, leadEstimates: undefined };
   const system = { ...definition, design: task };
   const variant = createVariant(system);
   const render = (audience: Audience): string =>
     formats.render({ variant, audience, prefix: "decimal", hints: false, katas: [] });
-  const grade: Trial["grade"] = (sheet, hints = true, edition) =>
-    formats.grade(system, sheet, { hints, threshold: PASS_MARK_PERCENT, edition });
+  const grade: Trial["grade"] = (sheet) =>
+    formats.grade(system, sheet, { threshold: PASS_MARK_PERCENT });
   const [modelText, blank] = [render("answers"), render("candidate")];
   const model = parseWorksheet(modelText);
-  const [checks, trial] = [formats.checksOf(system), { folder, model, blank, grade }];
+  const [checks, trial] = [designChecks(system), { folder, model, blank, grade }];
   const report = grade(model);
-  const ofAnswer = checks.checkAnswer?.(trial) ?? [];
+  const ofAnswer = checks.checkAnswer(trial);
   const ofModel = ofAnswer.length > 0 ? ofAnswer : checkModel(system, model, report);
   // Stop if the answer fails, since all other designs derive from it and would repeat its findings.
-  if (ofModel.length > 0 && report.design !== null)
-    return { problems: ofModel, wrong: 0, stuffingShare: 0 };
+  if (ofModel.length > 0) return { problems: ofModel, wrong: 0 };
   const others = await checks.tryAnswers(trial);
   // Require all requests here, so that mistakes in optional tables and operations cost points too.
-  const uncut = { ...system, design: task && { ...task, coreRequests: undefined } };
-  const gradeSlip: Trial["grade"] = (sheet, hints = true) =>
-    formats.grade(uncut, sheet, { hints, threshold: PASS_MARK_PERCENT });
+  const uncut = { ...system, design: { ...task, coreRequests: undefined } };
+  const gradeSlip: Trial["grade"] = (sheet) =>
+    formats.grade(uncut, sheet, { threshold: PASS_MARK_PERCENT });
   const generated = generateSlips(variant, model);
   const wrongFolder = join(folder, "wrong");
   const files = filesIn(wrongFolder);
   return {
     problems: [
-      ...ofModel,
       ...checkBlank(grade(parseWorksheet(blank))),
       ...others.problems,
       ...generated.flatMap((slip) => checkGenerated(gradeSlip, slip)),
@@ -63,12 +62,11 @@ export async function checkSensitivity(
       }),
     ],
     wrong: generated.length + files.length + others.wrong,
-    stuffingShare: others.stuffingShare,
   };
 }
 
 function checkBlank(report: WorksheetReport): Problem[] {
-  const points = report.computed.points + report.matched.points + (report.hints?.points ?? 0);
+  const { points } = report.total;
   if (points === 0) return [];
   const message = `A blank worksheet earns ${points} points.`;
   return [{ check: "blank", place: [], message, fix: "Report this: it is a bug in the grader." }];
@@ -78,17 +76,14 @@ const FIX_BY_PART: Readonly<Record<string, string>> = {
   estimates: "Narrow its tolerance.",
   dataModel: "Another entity's table is taken for it: remove the synonym that they share.",
   api: "Another operation's line is taken for it: move the noun that they share to objects.",
-  flows:
-    "Name its components for what they do in this system, and keep general terms out of words.",
 };
 
-export function checkGenerated(
+function checkGenerated(
   grade: Trial["grade"],
   { slip, loses, worksheet }: GeneratedSlip,
 ): Problem[] {
   // Skip the design, which is slow to judge, and which these mistakes do not touch.
-  const { design } = worksheet;
-  const lost = lostPoints(grade({ ...worksheet, ...(design && { design: NO_DESIGN }) }, false));
+  const lost = lostPoints(grade({ ...worksheet, design: NO_DESIGN }));
   return loses
     .filter((point) => !lost.includes(point))
     .map((point) =>

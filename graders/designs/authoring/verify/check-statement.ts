@@ -6,8 +6,6 @@ import { sectionsOf } from "../../sheet/answer-prose.ts";
 import { amountsOf } from "../../task/amounts.ts";
 import { assumptionValues } from "../../task/assumption-values.ts";
 import type { DesignTask } from "../../task/design-parts.ts";
-import { editionNumbered } from "../../task/editions/editions.ts";
-import { taskInEdition } from "../../task/editions/task-in-edition.ts";
 import { STATEMENT_FILE } from "../../task/read-definition-file.ts";
 import type { System } from "../../task/system.ts";
 import type { Problem } from "./problem.ts";
@@ -26,9 +24,7 @@ export function checkStatement(system: System, task: DesignTask): Problem[] {
   const sections = sectionsOf(statement, "##");
   if ([...sections.keys()].join() !== HEADINGS.join())
     add("## ", "Its headings are not the usual three.", `Write: ${HEADINGS.join(", ")}.`);
-
-  const edition = editionNumbered(task.edition);
-  const { optionalRequests } = demandsOf(system, edition);
+  const { optionalRequests } = demandsOf(system);
   const items = (sections.get("Functional requirements") ?? "").split(/^(?=\d+\. |- )/m);
   for (const id of Object.keys(task.requests)) {
     const name = `\`${id}\``;
@@ -55,7 +51,7 @@ export function checkStatement(system: System, task: DesignTask): Problem[] {
       Object.hasOwn(system.assumptions, id) ? amounts(id) : [],
     ),
   ];
-  for (const path of limitPaths(taskInEdition(task, edition.number))) {
+  for (const path of limitPaths(task)) {
     const limit = amountAt(system, path, amounts);
     if (limit === undefined || limit.value === 0) continue;
     if (stated.some((it) => it?.value === limit.value && it.seconds === limit.seconds)) continue;

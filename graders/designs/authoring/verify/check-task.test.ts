@@ -1,6 +1,5 @@
 import { expect, test } from "vitest";
 import { PACKAGE_ROOT } from "../../../files/package-root.ts";
-import { FORMAT_3 } from "../../review/format-3.ts";
 import type { Lookup } from "../../task/lookup.ts";
 import { loadSystem } from "../open/load-system.ts";
 import { checkTask } from "./check-task.ts";
@@ -18,7 +17,7 @@ test.each<[Partial<Lookup>, string]>([
 ])("a lookup with %j is refused", (change, message) => {
   const sound = { in: ["feed"], data: "tweets", finds: "some tweets", by: ["userID"], knows: [] };
   const task = { ...system.design!, lookups: [{ ...sound, ...change }] };
-  expect(checkTask({ ...system, design: task }, task, FORMAT_3)).toMatchObject([
+  expect(checkTask({ ...system, design: task }, task)).toMatchObject([
     { message: expect.stringContaining(message) },
   ]);
 });

@@ -1,7 +1,6 @@
 import { docsPage } from "../../../files/docs-page.ts";
 import { DIMENSIONS, dimensionText, type Kind, sameDimension } from "../../quantity/dimension.ts";
 import { FIGURE } from "../../task/with-figures.ts";
-import type { SheetFormat } from "../../review/verdict/sheet-format.ts";
 import { amountsOf } from "../../task/amounts.ts";
 import { assumptionValues } from "../../task/assumption-values.ts";
 import type { Place } from "../../task/definition-text.ts";
@@ -13,12 +12,14 @@ import { checkChallengeNames } from "./check-challenges.ts";
 import { checkIncidents } from "./check-incidents.ts";
 import type { Problem } from "./problem.ts";
 import { namesOf, unknownInConditions, unknownNames } from "./unknown-names.ts";
+import { placedQuestions } from "../../task/all-questions.ts";
+import { typedTaskProblems } from "../../review/typed-task-problems.ts";
 
 const REQUESTS = [
   "coreRequests.*",
-  "formerCoreRequests.*",
   "promises.*.in",
   "questions.*.about",
+  "followUpQuestions.*.about",
   "data.*.writtenBy.*",
   "data.*.fresh.after.*",
   "data.*.shardKeys.*.scatters.*",
@@ -79,6 +80,8 @@ const CONDITIONS = [
   "design.claims.*.lasts.unless.*",
   "design.questions.*.at.*",
   "design.questions.*.options.*.needs.*.anyOf.*",
+  "design.followUpQuestions.*.at.*",
+  "design.followUpQuestions.*.options.*.needs.*.anyOf.*",
   "design.logic.*.at.*",
   "design.logic.*.unless.*.allOf.*",
   "design.logic.*.options.*.needs.*.anyOf.*",
@@ -94,14 +97,14 @@ const EXAMPLES: Readonly<Record<Kind, string>> = {
 };
 
 /** Checks the units of a design problem's formulas, and that every name exists. Assumes they can be computed. */
-export function checkTask(system: System, task: DesignTask, format: SheetFormat): Problem[] {
+export function checkTask(system: System, task: DesignTask): Problem[] {
   const withoutLoad = Object.entries(task.requests)
     .filter(([, { rate, devices }]) => (rate === undefined) === (devices === undefined))
     .map(([id]): [Place, string] => [["requests", id], "it needs either a rate or devices"]);
-  const unanswerable = Object.entries(task.questions)
+  const unanswerable = placedQuestions(task)
     .filter(([, { options }]) => options.every(({ consequence }) => consequence !== undefined))
-    .map(([id]): [Place, string] => [
-      ["questions", id],
+    .map(([place]): [Place, string] => [
+      place,
       "every option has a consequence, so none is correct",
     ]);
   const topics = headlineTopics(task);
@@ -114,7 +117,7 @@ export function checkTask(system: System, task: DesignTask, format: SheetFormat)
   const mistakes = [...withoutLoad, ...unanswerable, ...unusedHeadlines];
   const ofUnits = checkUnits(system);
   return [
-    ...[...format.taskProblems(task), ...mistakes].map(([place, text]) => ({
+    ...[...typedTaskProblems(task), ...mistakes].map(([place, text]) => ({
       check: "task",
       place: ["design", ...place],
       message: `design.${place.join(".")}: ${text}.`,
@@ -133,7 +136,7 @@ export function checkTask(system: System, task: DesignTask, format: SheetFormat)
 }
 
 function headlineTopics(task: DesignTask): string[] {
-  const { data, requests, claims = [], incidents = {}, questions, logic } = task;
+  const { data, requests, claims = [], incidents = {}, questions, followUpQuestions, logic } = task;
   return [
     "twice.provider",
     ...Object.keys(data).flatMap((id) => [`race.${id}`, `twice.${id}`, `stale.${id}`]),
@@ -143,7 +146,7 @@ function headlineTopics(task: DesignTask): string[] {
     ]),
     ...claims.map(({ id }) => `claim.${id}`),
     ...Object.keys(incidents).map((id) => `incident.${id}`),
-    ...Object.keys({ ...questions, ...logic }).map((id) => `question.${id}`),
+    ...Object.keys({ ...questions, ...followUpQuestions, ...logic }).map((id) => `question.${id}`),
   ];
 }
 

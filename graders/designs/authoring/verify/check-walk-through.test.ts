@@ -10,7 +10,7 @@ const check = (text: string) =>
   checkWalkThrough(text, system, renderBlank, ({ heading }) => heading !== "Nothing");
 
 test("the scaffold's walk-through passes, also as Windows saves it", () => {
-  expect(check(`\uFEFF${script.replaceAll("\n", "\r\n")}`)).toEqual([]);
+  expect(check(script.replaceAll("\n", "\r\n"))).toEqual([]);
 });
 
 /** Applies all changes at once, and returns those whose expected problem is not reported at the expected line. */

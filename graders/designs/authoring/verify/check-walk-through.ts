@@ -28,7 +28,6 @@ import { checkEnding } from "./check-ending.ts";
 import { checkOutcomes, findingsText } from "./check-outcomes.ts";
 import { checkScripts } from "./check-scripts.ts";
 import { checkStageIds, missingStageIds } from "./check-stage-ids.ts";
-import { mayHaveLapsed } from "./lapsed-claims.ts";
 import { solvingShortcuts } from "./level-shortcuts.ts";
 import { mistypedDirectives } from "./mistyped-directives.ts";
 
@@ -47,8 +46,6 @@ export function checkWalkThrough(
   renderBlank: RenderBlank,
   hasLesson: HasLesson,
 ): ScriptProblem[] {
-  if (system.design === undefined)
-    return [{ line: 1, message: "A walk-through needs a definition with a design." }];
   const older = DIRECTIVES.filter((name) => !NEWER_DIRECTIVES.some((it) => it === name));
   const mistyped = mistypedDirectives(text, older);
   if (mistyped.length > 0) return mistyped;
@@ -75,11 +72,9 @@ function checkPlay(text: string, play: Play, hasLesson: HasLesson): ScriptProble
     ...checkScripts(play),
     ...checkEnding(play),
     ...checkTexts(text, play, shown, system, hasLesson),
-    // In an older pack, a block that looks like an animation may be meant as plain code.
     ...checkMovingFigures(text).map(({ line, text: message }) => ({
       line,
       message,
-      hasLapsed: mayHaveLapsed(system),
     })),
     ...missingStageIds(play, shown),
     ...teachingRemarks(play, shown),

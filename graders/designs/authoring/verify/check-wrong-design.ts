@@ -3,17 +3,14 @@ import { withStepsSettled } from "../../review/verdict/with-steps-settled.ts";
 import { statementOf, textOf } from "../../review/wording/word.ts";
 import { type Finding, isAsked } from "../../rules/check.ts";
 import { isOnlyMistimed } from "../../rules/steps/step-order.ts";
-import type { System } from "../../task/system.ts";
-import { mayHaveLapsed, WHY_LAPSED } from "./lapsed-claims.ts";
 import { type AuthorsDesign, locateFinding, unreadableLines } from "./locate-findings.ts";
 import { lineOfField, type Problem } from "./problem.ts";
 
-/** Checks that a wrong design fails the required check or incident that its file names, for the stated reason. */
-export function checkWrongDesign(
-  system: System,
-  design: AuthorsDesign,
-  report: WorksheetReport,
-): Problem[] {
+/**
+ * Checks that a wrong design fails the required check or incident that its file names, for the stated reason.
+ * If no drawing can show its mistake, the file names the follow-up question that the design must get instead.
+ */
+export function checkWrongDesign(design: AuthorsDesign, report: WorksheetReport): Problem[] {
   const { name, text } = design;
   const { missedGates = [], checks = [] } = report.design ? withStepsSettled(report.design) : {};
   // A design that fails only on the timing of its steps may leave out sizes.
@@ -34,20 +31,17 @@ export function checkWrongDesign(
   const problem = (key: string, message: string): Problem[] => [
     { check: "designs", place: lineOfField(name, text, key), message, fix: adviceOn(report) },
   ];
+  const followUp = field("follow-up");
+  if (followUp !== undefined)
+    return report.design?.followUps?.some(({ id }) => id === followUp) === true
+      ? []
+      : problem("follow-up", `This design does not get the follow-up question ${followUp}.`);
   if (fails === undefined)
     return problem(
       "fails",
       'This design needs a line such as "fails: peak", with the check that it fails.',
     );
   const findings = checks.find(({ id }) => id === fails)?.faults.filter((it) => !isAsked(it)) ?? [];
-  const hasLapsed = mayHaveLapsed(system, {
-    fails: [fails],
-    rules: rule === undefined ? [] : [rule],
-  });
-  const unmet = (key: string, message: string): Problem[] =>
-    problem(key, message).map((it) =>
-      hasLapsed ? { ...it, fix: WHY_LAPSED, isRemark: true } : it,
-    );
   // An API or table finding that still passes (a "formality") only costs points, as does a non-vital incident.
   const isInPart = checks.some(({ id, part }) => id === fails && part !== undefined);
   const isFormality = isInPart && findings.length > 0 && report.reached;
@@ -60,7 +54,7 @@ export function checkWrongDesign(
   const isMissed = missedGates.includes(fails) || fails.startsWith("incident.") || isFormality;
   if (!isMissed || findings.length === 0) {
     const outcome = report.reached ? "it passes" : "it fails in another way";
-    return unmet("fails", `This design should fail the check ${fails}, but ${outcome}.`);
+    return problem("fails", `This design should fail the check ${fails}, but ${outcome}.`);
   }
   if (rule === undefined) {
     const said = findings.flatMap((finding) => [paramsText(finding), textOf(finding, "terminal")]);
@@ -73,22 +67,10 @@ export function checkWrongDesign(
   }
   const byRule = findings.filter((finding) => finding.rule === rule);
   if (byRule.length === 0)
-    return unmet("rule", `This design fails the check ${fails}, but not by the rule ${rule}.`);
+    return problem("rule", `This design fails the check ${fails}, but not by the rule ${rule}.`);
   if (byRule.some((finding) => paramsText(finding).includes(says))) return [];
   const found = byRule.map(paramsText).join("\n").replaceAll("\n", "; ");
-  return unmet("says", `No parameter of the finding contains "${says}". They are: ${found}`);
-}
-
-/** Checks that a design that failed in an earlier edition still fails, or triggers the follow-up named in its file. */
-export function checkStillCaught(
-  { name, text }: AuthorsDesign,
-  report: WorksheetReport,
-): Problem[] {
-  const followUp = /^follow-up:\s*(\S+)/m.exec(text)?.[1];
-  if (!report.reached || report.design?.followUps?.some(({ id }) => id === followUp)) return [];
-  const message = `This design passes in edition ${report.edition}.`;
-  const fix = 'Draw the mistake. If only a tick shows it, add a line "follow-up: <question ID>".';
-  return [{ check: "designs", place: lineOfField(name, text, "fails"), message, fix }];
+  return problem("says", `No parameter of the finding contains "${says}". They are: ${found}`);
 }
 
 /** A finding's parameters, one per line, as in `guard=check`. */

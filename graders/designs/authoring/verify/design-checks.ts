@@ -1,12 +1,10 @@
 import { PACKAGE_ROOT } from "../../../files/package-root.ts";
 import { readableSheet } from "../../render/readable-sheet.ts";
 import { calculateOurs } from "../../review/verdict/our-design.ts";
-import type { SheetFormat } from "../../review/verdict/sheet-format.ts";
 import { subjectFor } from "../../review/verdict/subject-for.ts";
 import type { Subject } from "../../review/verdict/subject.ts";
 import { assumptionValues } from "../../task/assumption-values.ts";
 import type { DesignTask } from "../../task/design-parts.ts";
-import { editionForNewSheets } from "../../task/editions/task-in-edition.ts";
 import { findSystems } from "../../task/find-systems.ts";
 import type { System } from "../../task/system.ts";
 import { openSystem } from "../open/open-system.ts";
@@ -18,13 +16,12 @@ import { checkTask } from "./check-task.ts";
 import { checkTeaching } from "./check-teaching.ts";
 import type { FormatChecks } from "./formats.ts";
 
-/** The checks for a definition that has `design`. */
-export function designChecks(system: System, task: DesignTask, format: SheetFormat): FormatChecks {
+export function designChecks(system: System): FormatChecks {
+  const { design: task } = system;
   // Lazy, because it throws on invalid assumptions, which an earlier check must report first.
-  const subject = (): Subject =>
-    subjectFor(system, task, assumptionValues(system), format, editionForNewSheets(task, format));
+  const subject = (): Subject => subjectFor(system, task, assumptionValues(system));
   return {
-    checkTask: () => checkTask(system, task, format),
+    checkTask: () => checkTask(system, task),
     checkReadable: (name, text) => checkReadable(subject(), name, text),
     checkAnswer: (trial) => checkAnswer(subject(), trial),
     checkTexts: (answerKey) => [
@@ -33,7 +30,7 @@ export function designChecks(system: System, task: DesignTask, format: SheetForm
       ...answerAdvice(system, calculateOurs(subject()), readableSheet(subject(), answerKey)),
     ],
     async tryAnswers(trial) {
-      return { ...checkDesigns(subject(), trial, await otherTasks(system.slug)), stuffingShare: 0 };
+      return checkDesigns(subject(), trial, await otherTasks(system.slug));
     },
   };
 }
@@ -45,5 +42,5 @@ async function otherTasks(slug: string): Promise<DesignTask[]> {
   const all = [...findSystems(PACKAGE_ROOT).keys()].filter((it) => it !== slug);
   const next = [...all.filter((it) => it > slug), ...all].slice(0, OTHER_SYSTEMS);
   const systems = await Promise.allSettled(next.map((it) => openSystem(PACKAGE_ROOT, it)));
-  return systems.flatMap((it) => (it.status === "fulfilled" ? (it.value.design ?? []) : []));
+  return systems.flatMap((it) => (it.status === "fulfilled" ? it.value.design : []));
 }

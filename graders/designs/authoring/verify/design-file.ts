@@ -1,30 +1,31 @@
-import type { Blueprint } from "../../calculate/blueprint.ts";
+import { Blueprint } from "../../calculate/blueprint.ts";
 import { calculate } from "../../calculate/calculation.ts";
 import { boxSection } from "../../render/box-table.ts";
-import type { SheetFormat } from "../../review/verdict/sheet-format.ts";
 import type { Subject } from "../../review/verdict/subject.ts";
 import { parseDesignFile, type Worksheet } from "../../sheet/document/parse-worksheet.ts";
-import { type DesignParts, NO_DESIGN } from "../../sheet/document/read-design-parts.ts";
+import type { DesignParts } from "../../sheet/document/read-design-parts.ts";
 import { splitRow } from "../../sheet/document/slots.ts";
 import type { DesignTask } from "../../task/design-parts.ts";
 import { type NumberedLine, numberLines } from "../../text/numbered-line.ts";
 import { policiesIn, settingsIn } from "../../sheet/drawing/read-policy.ts";
+import { readDesign } from "../../sheet/read-design.ts";
+
+/** Added to the line numbers of an author's design file, to keep them apart from the answer's. */
+export const CHANGES_LINE_OFFSET = 1_000;
 
 export type DesignSheet = Worksheet & { readonly design: DesignParts };
 
 /** The answer worksheet with the design exactly as `answer.md` has it, before kata fills in sizes. */
 export function unsizedAnswer(answerSheet: Worksheet, { answer }: DesignTask): DesignSheet {
-  return { ...answerSheet, design: parseDesignFile(answer).design ?? NO_DESIGN };
+  return { ...answerSheet, design: parseDesignFile(answer).design };
 }
 
 /**
  * Merges an author's design file into a worksheet. The file's components, requests and answers replace those of the
  * same name. Its jobs, data model and API sections, if present, each replace the whole section.
  */
-export function withChanges(sheet: DesignSheet, text: string, format: SheetFormat): DesignSheet {
-  const { design: own = NO_DESIGN, slots } = parseDesignFile(
-    "\n".repeat(format.changesLineOffset) + text,
-  );
+export function withChanges(sheet: DesignSheet, text: string): DesignSheet {
+  const { design: own, slots } = parseDesignFile("\n".repeat(CHANGES_LINE_OFFSET) + text);
   const { boxes, requests, jobs, questions } = sheet.design;
   const merged = (
     old: readonly NumberedLine[],
@@ -61,8 +62,7 @@ export function withChanges(sheet: DesignSheet, text: string, format: SheetForma
 }
 
 export function blueprintOf(subject: Subject, sheet: Worksheet): Blueprint {
-  const { format } = subject;
-  return new format.Blueprint(subject, format.read(subject, sheet));
+  return new Blueprint(subject, readDesign(subject, sheet));
 }
 
 /** Fills in every size that is not stated, so that a wrong design is shown to fail even with the best sizes. */

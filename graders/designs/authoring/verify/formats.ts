@@ -1,28 +1,26 @@
 import type { MarkdownRequest } from "../../render/render-sheet.ts";
-import type { GradeOptions } from "../../review/points/grade-sheet.ts";
+import type { GradeOptions } from "../../review/points/grade-options.ts";
 import type { WorksheetReport } from "../../review/points/worksheet-report.ts";
 import type { Worksheet } from "../../sheet/document/parse-worksheet.ts";
 import type { System } from "../../task/system.ts";
 import type { RenderBlank } from "../../walk-through/judge-draft.ts";
 import type { Problem } from "./problem.ts";
 
-/** The operations that dispatch on a definition's format, which may differ between its versions. */
+/** How verification renders and grades a worksheet. */
 export interface Formats {
-  atVersion(system: System, version: number): System;
   render(request: MarkdownRequest): string;
   readonly renderBlank: RenderBlank;
   grade(system: System, sheet: Worksheet, options: GradeOptions): WorksheetReport;
-  checksOf(system: System): FormatChecks;
 }
 
-/** The checks of one definition that depend on its format. */
+/** The checks of one definition that need its design. */
 export interface FormatChecks {
   /** Checks the preconditions for grading any worksheet. */
   checkTask(): Problem[];
-  /** Reports unreadable lines in an answer file. Only a definition with `design` has such files. */
-  checkReadable?(name: string, text: string): Problem[];
+  /** Reports unreadable lines in an answer file. */
+  checkReadable(name: string, text: string): Problem[];
   /** The findings of the design in `answer.md`. */
-  checkAnswer?(trial: Trial): Problem[];
+  checkAnswer(trial: Trial): Problem[];
   /** Checks the prose of the definition and of its answer, which is given as a worksheet. */
   checkTexts(answerKey: string): Problem[];
   /** Grades the correct, wrong and generated alternatives to the model answer. */
@@ -35,13 +33,11 @@ export interface Trial {
   readonly model: Worksheet;
   /** The text of a blank worksheet. */
   readonly blank: string;
-  readonly grade: (sheet: Worksheet, hints?: boolean, edition?: number) => WorksheetReport;
+  readonly grade: (sheet: Worksheet) => WorksheetReport;
 }
 
 export interface Sensitivity {
   readonly problems: readonly Problem[];
   /** The number of wrong worksheets tried. */
   readonly wrong: number;
-  /** Share of the coverage points that keyword stuffing earned. */
-  readonly stuffingShare: number;
 }

@@ -2,7 +2,7 @@ import type { WorksheetReport } from "../../review/points/worksheet-report.ts";
 import { statementOf, textOf } from "../../review/wording/word.ts";
 import type { Check, Finding } from "../../rules/check.ts";
 import { parseDesignFile, type Worksheet } from "../../sheet/document/parse-worksheet.ts";
-import { designLines, NO_DESIGN } from "../../sheet/document/read-design-parts.ts";
+import { designLines } from "../../sheet/document/read-design-parts.ts";
 import { splitRow } from "../../sheet/document/slots.ts";
 import type { Place } from "../../task/definition-text.ts";
 import type { System } from "../../task/system.ts";
@@ -26,7 +26,7 @@ export interface LocatedFinding {
 
 /** The lines of a design that cannot be read, or that are not exact. */
 export function unreadableLines(design: AuthorsDesign, report: WorksheetReport): LocatedFinding[] {
-  const { problems = [], checks = [] } = report.design ?? {};
+  const { problems, checks } = report.design;
   const inexact = checks.filter(({ id }) => id === "exact").flatMap(({ faults }) => faults);
   return [...problems, ...inexact].map((it) => ({
     place: lineIn(design, { line: it.line }),
@@ -51,7 +51,7 @@ function lineIn(
   { line = 0, box }: Pick<Finding, "line" | "box">,
   check = "",
 ): LineBeside {
-  const { design: own = NO_DESIGN } = parseDesignFile(text);
+  const { design: own } = parseDesignFile(text);
   const boxIn = (row: string): string | undefined => splitRow(row)?.[0];
   const rowOf = (wanted?: string): number | undefined =>
     own.boxes.find((row) => wanted !== undefined && boxIn(row.text) === wanted)?.line;

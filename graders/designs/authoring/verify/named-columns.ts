@@ -50,7 +50,7 @@ function namedByTask(blueprint: Blueprint, step: Step, entity: Entity): (string 
   const {
     requests,
     questions,
-    retiredQuestions,
+    followUpQuestions,
     dataFlow = {},
     rangeReads = [],
     windows = [],
@@ -74,7 +74,7 @@ function namedByTask(blueprint: Blueprint, step: Step, entity: Entity): (string 
   for (const { data, column } of [...totals, ...serverValues])
     if (data === step.name) names.push(column);
   for (const { of, by } of rankings) if (of === step.name) names.push(by);
-  const options = Object.values({ ...questions, ...retiredQuestions }).flatMap((it) => it.options);
+  const options = Object.values({ ...questions, ...followUpQuestions }).flatMap((it) => it.options);
   for (const condition of options.flatMap(({ needs }) => needs).flatMap(({ anyOf }) => anyOf))
     if ("field" in condition && condition.of === entity.id) names.push(condition.field);
   return names;

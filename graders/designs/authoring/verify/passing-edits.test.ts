@@ -1,7 +1,6 @@
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, test } from "vitest";
-import { formatOf } from "../../../worksheets/format-of.ts";
 import { FORMATS } from "../../../worksheets/verify-definition.ts";
 import { PACKAGE_ROOT } from "../../../files/package-root.ts";
 import { loadSystem } from "../open/load-system.ts";
@@ -13,13 +12,9 @@ test("an edit is listed only once the definition no longer checks it", () => {
   const system = loadSystem(PACKAGE_ROOT, "hotel-booking");
   const task = system.design!;
   const listsCall = (design: typeof task) =>
-    passingEdits(
-      fileOf("hotel-booking"),
-      { ...system, design },
-      design,
-      formatOf(task),
-      FORMATS,
-    ).some(({ line }) => task.answer.split("\n")[line - 1]?.includes("call [key=row"));
+    passingEdits(fileOf("hotel-booking"), { ...system, design }, design, FORMATS).some(({ line }) =>
+      task.answer.split("\n")[line - 1]?.includes("call [key=row"),
+    );
   expect(listsCall(task)).toBe(false);
   expect(listsCall({ ...task, provider: { ...task.provider!, once: undefined } })).toBe(true);
 });
@@ -27,7 +22,7 @@ test("an edit is listed only once the definition no longer checks it", () => {
 const SHORTENER = loadSystem(PACKAGE_ROOT, "url-shortener");
 const TASK = SHORTENER.design!;
 const adviceFor = (system: typeof SHORTENER) =>
-  passingEdits(fileOf(system.slug), system, system.design!, formatOf(system.design!), FORMATS);
+  passingEdits(fileOf(system.slug), system, system.design!, FORMATS);
 
 test("a table's mutant points to its entity", () => {
   const { file, line } = adviceFor(loadSystem(PACKAGE_ROOT, "online-judge")).find(({ message }) =>
@@ -37,12 +32,10 @@ test("a table's mutant points to its entity", () => {
   expect(lines.slice(line - 1, line + 1).join("")).toContain('"id": "standings"');
 });
 
-test.each([
-  ["CRLF", { design: { ...TASK, edition: 3, answer: TASK.answer.replaceAll("\n", "\r\n") } }],
-  ["the first edition", { design: { ...TASK, edition: 1 } }],
-])("a task with %s gets advice at the right line", (_, changes) => {
-  const { line } = adviceFor({ ...SHORTENER, ...changes }).find(({ message }) =>
-    message.includes("to Redis has `ttl=forever`"),
+test("an answer with CRLF gets advice at the right line", () => {
+  const design = { ...TASK, answer: TASK.answer.replaceAll("\n", "\r\n") };
+  const { line } = adviceFor({ ...SHORTENER, design }).find(({ message }) =>
+    message.includes("to Redis is deleted"),
   )!;
   expect(TASK.answer.split("\n")[line - 1]).toContain("write links [ttl=1m]");
 });

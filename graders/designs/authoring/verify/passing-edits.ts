@@ -1,11 +1,9 @@
 import { join } from "node:path";
 import type { Finding } from "../../../model/finding.ts";
-import type { SheetFormat } from "../../review/verdict/sheet-format.ts";
 import { subjectFor } from "../../review/verdict/subject-for.ts";
 import { assumptionValues } from "../../task/assumption-values.ts";
 import { DefinitionText } from "../../task/definition-text.ts";
 import type { DesignTask } from "../../task/design-parts.ts";
-import { editionForNewSheets } from "../../task/editions/task-in-edition.ts";
 import { ANSWER_FILE, folderOf, readDefinitionFile } from "../../task/read-definition-file.ts";
 import type { System } from "../../task/system.ts";
 import type { Formats } from "./formats.ts";
@@ -19,11 +17,9 @@ export function passingEdits(
   file: string,
   system: System,
   task: DesignTask,
-  format: SheetFormat,
   formats: Formats,
 ): Finding[] {
-  const edition = editionForNewSheets(task, format);
-  const subject = subjectFor(system, task, assumptionValues(system), format, edition);
+  const subject = subjectFor(system, task, assumptionValues(system));
   const survivors = mutateAnswer(subject, formats).filter(
     (it) => it.excuse === undefined && fateOf(it) === "survives",
   );

@@ -39,7 +39,7 @@ test.each(MISTAKES)("the first finding names the file and line of $mistake", asy
   const { definition, file, text } = plant(mistake.file, mistake.replace, mistake.with);
   const [first] =
     mistake.file === "/flaws.md"
-      ? verifyFlaws(definition, readSystem(definition)).findings
+      ? verifyFlaws(definition, readSystem(definition))
       : await findingsOf(definition);
   expect(first).toMatchObject({
     file,
@@ -56,16 +56,6 @@ test("an answer that misses a limit also points to that limit", async () => {
       fix: expect.stringContaining(`notes.json:${lineOf(text, '"2 * ms"')}`),
     },
   ]);
-});
-
-test("a line of an earlier answer that cannot be read is named", async () => {
-  const { definition } = plant(".json", '"version": 1', '"version": 2, "earlier": { "1": {} }');
-  const [answer = "", file = ""] = ["answer.md", "answer-1.md"].map((it) =>
-    join(folderOf(definition), it),
-  );
-  const text = readFileSync(answer, "utf8").replace("key=caller", "key=client");
-  replaceFile(file, text);
-  expect(await findingsOf(definition)).toMatchObject([{ file, line: lineOf(text, "key=client") }]);
 });
 
 test.each([

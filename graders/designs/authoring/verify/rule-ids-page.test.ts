@@ -45,9 +45,8 @@ test("the manual lists every ID with what it means", async () => {
       ]),
     ),
     "## Rules",
-    ...RULES.flatMap(({ title, since, messages }) => [
+    ...RULES.flatMap(({ title, messages }) => [
       `### ${title}`,
-      ...(since === 1 ? [] : [`Since edition ${since}.`]),
       table(["rule", "example", "parameters"], findingIds(messages).map(ruleRow)),
     ]),
   ].join("\n\n");

@@ -3,7 +3,7 @@ import { answerMutants } from "../../../fixtures/answer-mutants.ts";
 import { matrixRows } from "../../../fixtures/matrix.ts";
 import { fateOf } from "./surviving-mutants.ts";
 
-/** Mutants that break a guarantee, yet got full points in the third edition. */
+/** Mutants that break a guarantee in a way that is easy to miss. */
 const HARMFUL = {
   uber: [
     "finish: `deliver` from Kafka to Payment worker is deleted",
@@ -11,7 +11,6 @@ const HARMFUL = {
     "Ask the next driver: `read sessions` from Matcher to Sessions is deleted",
     "Ask the next driver: the call from Matcher to Socket servers is deleted",
     "Ask the next driver: the call from Matcher to Socket servers has `route=any`",
-    "Ask the next driver: `push` from Socket servers to Driver is deleted",
     "listen: `write sessions` from Socket servers to Sessions is deleted",
     "book: `read sessions` from Matcher to Sessions is deleted",
     "book: `push` from Socket servers to Driver is deleted",
@@ -100,6 +99,7 @@ const KNOWN_GAPS = {
 const AMBIGUOUS: Record<string, string[]> = {
   uber: [
     "book: `deliver` from Kafka to Matcher is deleted",
+    "Ask the next driver: `push` from Socket servers to Driver is deleted",
     "Ask the next driver: `read positions` from Matcher to Geo index is deleted",
   ],
   netflix: ["upload: `write pieces` from Transcoder to Catalog DB is deleted"],

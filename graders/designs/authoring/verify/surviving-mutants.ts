@@ -5,7 +5,6 @@ import type { WorksheetReport } from "../../review/points/worksheet-report.ts";
 import type { Subject } from "../../review/verdict/subject.ts";
 import { isDatabase } from "../../rules/tables/keyed-reads.ts";
 import { parseDesignFile, parseWorksheet } from "../../sheet/document/parse-worksheet.ts";
-import { NO_DESIGN } from "../../sheet/document/read-design-parts.ts";
 import { modelAnswer } from "../../sheet/model-answer.ts";
 import { isId, isTime } from "../../sheet/tables/column-kinds.ts";
 import type { Entity } from "../../task/system.ts";
@@ -32,19 +31,19 @@ export interface AnswerMutant extends Mutant {
 
 /** Mutates the steps of a problem's answer, its indexes, and the columns that a step or a requirement uses. */
 export function mutateAnswer(subject: Subject, formats: Formats): AnswerMutant[] {
-  const { system, task, edition } = subject;
+  const { system, task } = subject;
   const variant = createVariant(system);
   const model = parseWorksheet(
     formats.render({ variant, audience: "answers", prefix: "decimal", hints: false, katas: [] }),
   );
   const sheetOf = (text: string): DesignSheet => {
-    const { design = NO_DESIGN, slots } = parseDesignFile(text);
+    const { design, slots } = parseDesignFile(text);
     return { ...model, design, slots: new Map([...model.slots, ...slots]) };
   };
   const beforeTables = [...task.answer.split("\n"), "## Data model", "```"];
   const answer = [...beforeTables, modelAnswer(system).dataModel, "```"].join("\n");
   const blueprint = blueprintOf(subject, sheetOf(answer));
-  const options = { hints: false, threshold: PASS_MARK_PERCENT, edition: edition.number };
+  const options = { threshold: PASS_MARK_PERCENT };
   const mutants: AnswerMutant[] = [];
   for (const mutant of mutantsOf(answer)) {
     const { kind, line, name = "", text } = mutant;

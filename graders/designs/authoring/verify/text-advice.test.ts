@@ -1,6 +1,5 @@
 import { expect, test } from "vitest";
 import { PACKAGE_ROOT } from "../../../files/package-root.ts";
-import { formatOf } from "../../../worksheets/format-of.ts";
 import { renderMarkdown } from "../../../worksheets/render-markdown.ts";
 import { findSystems } from "../../task/find-systems.ts";
 import type { System } from "../../task/system.ts";
@@ -12,7 +11,7 @@ import { designChecks } from "./design-checks.ts";
 const UBER = loadSystem(PACKAGE_ROOT, "uber");
 
 function remarksOn(system: System) {
-  const { design, katas } = system;
+  const { katas } = system;
   const variant = createVariant(system);
   const key = renderMarkdown({
     variant,
@@ -21,7 +20,7 @@ function remarksOn(system: System) {
     hints: false,
     katas,
   });
-  return designChecks(system, design!, formatOf(design!)).checkTexts(key);
+  return designChecks(system).checkTexts(key);
 }
 
 function edited(file: "answer" | "statement", from: string, to: string): System {

@@ -15,6 +15,7 @@ import type { System } from "../../task/system.ts";
 import { wordsOf } from "../../text/words.ts";
 import { SCRIPT_CHECK } from "../../walk-through/section-script.ts";
 import { filesIn } from "./authors-files.ts";
+import { allQuestions } from "../../task/all-questions.ts";
 
 /** The checks that `fails:` can name in every design problem. */
 export const GENERAL_CHECKS: readonly string[] = [...CHECK_GUIDES]
@@ -57,7 +58,6 @@ function isSameLine(a: Finding, b: Finding): boolean {
 }
 
 function findUnknownIds(definitionFile: string, system: System): Finding[] {
-  if (system.design === undefined) return [];
   const folder = folderOf(definitionFile);
   const wrong = filesIn(join(folder, "wrong-designs")).map((name) => join("wrong-designs", name));
   const fix = `All IDs are listed in ${docsPage("authoring/rule-ids.md")}`;
@@ -94,7 +94,7 @@ function checksOf({ design, operations }: System): string[] {
   return [
     ...GENERAL_CHECKS,
     ...Object.keys(design?.requests ?? {}).map((id) => `request.${id}`),
-    ...Object.keys(design?.questions ?? {}).map((id) => `question.${id}`),
+    ...Object.keys(allQuestions(design)).map((id) => `question.${id}`),
     ...Object.keys(design?.incidents ?? {}).map((id) => `incident.${id}`),
     ...operations.map(({ id }) => `api.${id}`),
   ];

@@ -1,6 +1,5 @@
 import { KataError } from "../../../model/kata-error.ts";
 import type { Calculation } from "../../calculate/calculation.ts";
-import { FORMAT_3 } from "../../review/format-3.ts";
 import { blueprintFor } from "../../review/verdict/blueprint-for.ts";
 import { calculateInBudget } from "../../review/verdict/assume-reading.ts";
 import { calculateOurs } from "../../review/verdict/our-design.ts";
@@ -9,7 +8,6 @@ import type { Subject } from "../../review/verdict/subject.ts";
 import { parseDesignFile } from "../../sheet/document/parse-worksheet.ts";
 import { assumptionValues } from "../../task/assumption-values.ts";
 import type { Place } from "../../task/definition-text.ts";
-import { editionWithTicks } from "../../task/editions/task-in-edition.ts";
 import type { System } from "../../task/system.ts";
 import { boxSection } from "../box-table.ts";
 import { FIGURE } from "../../task/with-figures.ts";
@@ -20,8 +18,7 @@ export function withComputedFigures(system: System, source: System = system): Sy
   const { design: task } = source;
   if (task === undefined || unfilledFigures(system).length === 0) return system;
   try {
-    const edition = editionWithTicks(task);
-    const subject = subjectFor(source, task, assumptionValues(source), FORMAT_3, edition);
+    const subject = subjectFor(source, task, assumptionValues(source));
     let ours: Calculation | undefined;
     const measured = { subject, calculate: (): Calculation => (ours ??= sizedAnswer(subject)) };
     const fill = (figure: string, place: Place): string =>

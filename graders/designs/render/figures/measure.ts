@@ -1,3 +1,4 @@
+import { CAPACITIES } from "../../task/capacities.ts";
 import type { Calculation } from "../../calculate/calculation.ts";
 import { totalOf } from "../../calculate/cost.ts";
 import type { Scenario } from "../../calculate/scenario.ts";
@@ -38,7 +39,7 @@ export function measure(term: string, measured: Measured): Measurement | undefin
   const { subject, calculate, scenario = {} } = measured;
   if (word === "task") return ofTask(subject, name.split("."));
   if (word === "limit") return ofTask(subject, ["requests", name, "maxLatency"]);
-  if (word === "capacity") return ofMachine(subject, rest);
+  if (word === "capacity") return ofMachine(rest);
   if (term === "cost") {
     const { machines, data } = totalOf(calculate().costs.values());
     return inDollars(machines + data);
@@ -61,11 +62,8 @@ function ofTask({ task, amounts }: Subject, path: readonly string[]): Measuremen
     : undefined;
 }
 
-function ofMachine(
-  { edition }: Subject,
-  [kind, limit = ""]: readonly string[],
-): Measurement | undefined {
-  const capacity = Object.entries(edition.capacities).find(([it]) => it === kind)?.[1];
+function ofMachine([kind, limit = ""]: readonly string[]): Measurement | undefined {
+  const capacity = Object.entries(CAPACITIES).find(([it]) => it === kind)?.[1];
   const value: unknown = Reflect.get(capacity ?? {}, limit);
   if (typeof value !== "number") return undefined;
   if (limit.startsWith("dollars")) return inDollars(value);

@@ -1,6 +1,5 @@
 import { readFileSync } from "node:fs";
 import { describe, expect, test } from "vitest";
-import { atVersion } from "../../../worksheets/worksheet-versions.ts";
 import { PACKAGE_ROOT } from "../../../files/package-root.ts";
 import { defaultSubject } from "../../../fixtures/default-subject.ts";
 import { openSystem } from "../../authoring/open/open-system.ts";
@@ -21,7 +20,7 @@ const stagesOf = (file: string) =>
   layoutOf(readScript(readWalkThroughFile(file) ?? "", DIRECTIVES, () => {})).stages;
 
 describe.each(FILES)("%s", (slug, file) => {
-  test("no requirement or request repeats a time limit, and every version has its figures", async () => {
+  test("no requirement or request repeats a time limit, and every figure can be computed", async () => {
     const { requirements, design } = JSON.parse(readFileSync(file, "utf8")) as System;
     const texts = [
       ...requirements.map(({ text, target }) => `${text} ${target}`),
@@ -29,8 +28,7 @@ describe.each(FILES)("%s", (slug, file) => {
     ];
     expect(texts.filter((it) => /\d ?(?:ms|s|seconds?)\b/.test(it))).toEqual([]);
     const system = await open(slug);
-    const versions = [system.version, ...Object.keys(system.earlier ?? {}).map(Number)];
-    expect(versions.flatMap((it) => unfilledFigures(atVersion(system, it)))).toEqual([]);
+    expect(unfilledFigures(system)).toEqual([]);
   });
 
   test("its jobs have names, and each stage of its walk-through has a lesson and a kata", async () => {

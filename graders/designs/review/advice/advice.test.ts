@@ -5,7 +5,7 @@ import { PACKAGE_ROOT } from "../../../files/package-root.ts";
 import { defaultSubject } from "../../../fixtures/default-subject.ts";
 import { SAMPLED_SYSTEMS } from "../../../fixtures/sampled-systems.ts";
 import { loadSystem } from "../../authoring/open/load-system.ts";
-import { boxesToSize } from "../../calculate/boxes-to-size.ts";
+import { mainBoxes } from "../../calculate/main-boxes.ts";
 import { calculate } from "../../calculate/calculation.ts";
 import type { Audience } from "../../render/render-sheet.ts";
 import { parseWorksheet } from "../../sheet/document/parse-worksheet.ts";
@@ -22,7 +22,7 @@ import { resizeBox } from "./resize-box.ts";
 
 function open(slug: string) {
   const system = loadSystem(PACKAGE_ROOT, slug);
-  const subject = defaultSubject(system, undefined, 3);
+  const subject = defaultSubject(system);
   const render = (audience: Audience): string =>
     renderMarkdown({
       variant: createVariant(system),
@@ -30,14 +30,13 @@ function open(slug: string) {
       prefix: "decimal",
       hints: false,
       katas: [],
-      edition: 3,
     });
   const look = (text: string) => {
     const sheet = parseWorksheet(text);
-    const report = gradeWorksheet(system, sheet, { hints: false, threshold: 60 });
+    const report = gradeWorksheet(system, sheet, { threshold: 60 });
     const calculation = calculate(blueprintFor(subject, sheet));
     const { blueprint } = calculation;
-    const findings = findingsOf(report.design!, calculation, subject.format);
+    const findings = findingsOf(report.design!, calculation);
     return {
       calculation,
       findings,
@@ -73,7 +72,7 @@ describe.each(SAMPLED_SYSTEMS)("%s", (slug) => {
   });
 
   test("the remedies lead from one machine each to a pass", () => {
-    const boxes = boxesToSize(look(answer).calculation);
+    const boxes = mainBoxes(look(answer).calculation).slice(0, 1);
     let now = look(
       boxes.reduce((text, box) => resizeBox(text, box, { shards: 1, copies: 1 }), answer),
     );
@@ -112,7 +111,7 @@ describe("on the way to Twitter", () => {
 
   test("a size that a hot key decides is explained by that key", () => {
     const shortener = open("url-shortener");
-    const [service] = boxesToSize(shortener.look(shortener.answer).calculation).filter(
+    const [service] = mainBoxes(shortener.look(shortener.answer).calculation).filter(
       ({ kind }) => kind === "service",
     );
     const { findings } = shortener.look(

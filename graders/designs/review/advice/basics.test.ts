@@ -2,7 +2,7 @@ import { expect, test } from "vitest";
 import { gradeChanged, gradeEdited } from "../../../fixtures/design-sheet.ts";
 import { basicsOf } from "./basics.ts";
 
-const OPTIONS = { edition: 4, skipsIncidents: true };
+const OPTIONS = { skipsIncidents: true };
 const wrong = (wrongDesign: string) => gradeEdited("uber", { wrongDesign, edits: [] }, OPTIONS);
 const PING = "sequenceDiagram\nDriver->>Geo index: write positions";
 

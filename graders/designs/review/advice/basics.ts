@@ -12,7 +12,6 @@ export interface Basic {
 
 /** The state of each requirement outside the challenges: the requests, the API and tables, and every other failure. */
 export function basicsOf({ design, emptyParts }: WorksheetReport): Basic[] {
-  if (design === null) return [];
   const { checks, isComputed } = design;
   const ofRequests = checks.filter(({ id }) => isAboutRequests(id));
   const ofParts = checks.filter(({ part }) => part !== undefined);

@@ -6,8 +6,8 @@ import { judgeDesign } from "../verdict/judge-design.ts";
 import { blockedRunsOf } from "./blocked-runs.ts";
 import { replaysOf } from "./replays.ts";
 
-function runsOf(slug: string, edits: [string, string][] = [], edition = 4, wrongDesign?: string) {
-  const { subject, sheet } = editedSheet(slug, { edits, wrongDesign }, edition);
+function runsOf(slug: string, edits: [string, string][] = [], wrongDesign?: string) {
+  const { subject, sheet } = editedSheet(slug, { edits, wrongDesign });
   const verdict = judgeDesign(subject, sheet, { skipsIncidents: true });
   return {
     broken: replaysOf(subject, sheet, verdict),
@@ -23,20 +23,20 @@ function told(steps: readonly ReplayStep[]): string[] {
 }
 
 test.for([
-  ["file-sync", "guard=version", "guard=check", 1, "replay-write-blocked", "A's value"],
-  ["hotel-booking", "guard=lock", "guard=none", 3, "replay-waits", "A's value"],
-  ["uber", "guard=state", "guard=none", 4, "replay-write-blocked", "taken by A"],
-  ["uber", "key=caller", "key=fresh", 2, "replay-finds-key", "1 row"],
-  ["uber", "call [key=row", "call [key=none", 4, "replay-finds-key", "1 call"],
-  ["live-comments", "ack=after", "ack=before", 4, "replay-redelivers", "written"],
-] as const)("%s: %s blocks the run of %s", ([slug, fix, flaw, edition, rule, value]) => {
+  ["file-sync", "guard=version", "guard=check", "replay-write-blocked", "A's value"],
+  ["hotel-booking", "guard=lock", "guard=none", "replay-waits", "A's value"],
+  ["uber", "guard=state", "guard=none", "replay-write-blocked", "taken by A"],
+  ["uber", "key=caller", "key=fresh", "replay-finds-key", "1 row"],
+  ["uber", "call [key=row", "call [key=none", "replay-finds-key", "1 call"],
+  ["live-comments", "ack=after", "ack=before", "replay-redelivers", "written"],
+] as const)("%s: %s blocks the run of %s", ([slug, fix, flaw, rule, value]) => {
   const edits: [string, string][] = [[fix, flaw]];
-  if (fix === "guard=lock") edits.push(["write inventory [", "write inventory [guard=none, "]);
-  const flawed = runsOf(slug, edits, edition);
+  if (fix === "guard=lock") edits.push(["write inventory +", "write inventory [guard=none] +"]);
+  const flawed = runsOf(slug, edits);
   const { finding, challenge, steps, lanes } = flawed.broken[0]!;
   const isSame = (it: (typeof flawed.broken)[0]): boolean =>
     it.finding.rule === finding.rule && it.finding.line === finding.line;
-  const run = runsOf(slug, [], edition).blocked().find(isSame)!;
+  const run = runsOf(slug, []).blocked().find(isSame)!;
   expect(told(run.steps.slice(0, run.blockedAt))).toEqual(told(steps).slice(0, run.blockedAt));
   expect(run.steps[run.blockedAt]).toMatchObject({ rule, line: run.line });
   expect(run.steps.at(-1)?.values.at(-1)).toBe(value);
@@ -72,7 +72,7 @@ test("our answer blocks the dual writes and retries that break the wrong designs
     .map(({ steps, blockedAt }) => told(steps.slice(0, blockedAt)).join());
   const starts: string[] = [];
   for (const { name } of shippedDesigns("uber").filter(({ isRight }) => !isRight)) {
-    const [run] = runsOf("uber", [], 4, name.replace(/^.*\/|\.md$/g, "")).broken;
+    const [run] = runsOf("uber", [], name.replace(/^.*\/|\.md$/g, "")).broken;
     if (run?.finding.rule === "dual-write" || run?.check === "retry")
       starts.push(told(run.steps).slice(0, 2).join());
   }

@@ -1,4 +1,4 @@
-import type { Blueprint } from "../../calculate/blueprint.ts";
+import { Blueprint } from "../../calculate/blueprint.ts";
 import { earlyRelays } from "../../replay/early-relays.ts";
 import { type BlockedReplay, findBlocked } from "../../replay/find-blocked.ts";
 import { weakenedDesigns } from "../../replay/weaken.ts";
@@ -36,7 +36,7 @@ export function blockedRunsOf(
   const earlyLines = earlyRelays(blueprint).map(({ relay }) => relay.line);
   const runs = new Map<string, BlockedRun>();
   for (const design of weakenedDesigns(blueprint.design)) {
-    const weak = new subject.format.Blueprint(subject, design, blueprint.sketched);
+    const weak = new Blueprint(subject, design, blueprint.sketched);
     for (const { id: check, faults } of checksOf(weak, verdict.isComputed, REPLAYED_TOPICS))
       for (const found of faults) {
         const fault = settled(found);

@@ -12,14 +12,9 @@ import { type Check, distinct, isAsked } from "../../rules/check.ts";
 import { knownFlaws } from "../../rules/conditions/known-flaws.rule.ts";
 import { checkCrashes } from "../../rules/writes/crashes.rule.ts";
 import type { DesignVerdict } from "../verdict/design-verdict.ts";
-import type { SheetFormat } from "../verdict/sheet-format.ts";
 
 /** The checks that can already run on a partial design, to give feedback before every request is drawn. */
-export function earlyChecks(
-  format: SheetFormat,
-  { checks }: DesignVerdict,
-  calculation: Calculation,
-): Check[] {
+export function earlyChecks({ checks }: DesignVerdict, calculation: Calculation): Check[] {
   const { blueprint } = calculation;
   const sized = blueprint.design.boxes.filter(isSized).map(({ name }) => name);
   const overloads = [
@@ -43,10 +38,10 @@ export function earlyChecks(
     ...latency,
     faults: latency.faults.filter(({ line = 0 }) => working.includes(line)),
   };
-  return [...overloads, delays, ...format.checkWorkingRequests(blueprint, checks)];
+  return [...overloads, delays, ...checkWorkingRequests(blueprint, checks)];
 }
 
-export function checkWorkingRequests(blueprint: Blueprint, checks: readonly Check[]): Check[] {
+function checkWorkingRequests(blueprint: Blueprint, checks: readonly Check[]): Check[] {
   const working = blueprint.routes.flatMap((route) => {
     const check = checks.find(({ id }) => id === `request.${route.request}`);
     return check?.faults.every(({ asks }) => asks !== undefined) ? { route, check } : [];

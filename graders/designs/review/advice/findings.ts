@@ -2,7 +2,6 @@ import type { Calculation } from "../../calculate/calculation.ts";
 import { type Check, type Finding, isAsked } from "../../rules/check.ts";
 import { stringParams } from "../../text/diagnostic.ts";
 import type { DesignVerdict } from "../verdict/design-verdict.ts";
-import type { SheetFormat } from "../verdict/sheet-format.ts";
 import { earlyChecks } from "./early-checks.ts";
 import { missingPiece, type MissingPiece } from "./missing-piece.ts";
 
@@ -20,11 +19,7 @@ export type ReportedFinding = Finding &
 const CAUSES = /^(?:request\.|jobs|shardKeys)/;
 
 /** The findings of a design so far, worst first. Omits those about undrawn steps, and questions asked at a step. */
-export function findingsOf(
-  design: DesignVerdict,
-  calculation: Calculation,
-  format: SheetFormat,
-): ReportedFinding[] {
+export function findingsOf(design: DesignVerdict, calculation: Calculation): ReportedFinding[] {
   const { blueprint } = calculation;
   const names = design.boxes.map(({ name }) => name).toSorted((a, b) => b.length - a.length);
   const isUndrawn = (id: string, { line, isQuestion }: Finding): boolean =>
@@ -39,7 +34,7 @@ export function findingsOf(
     (isGate ? 0 : 4) + (isQuestion ? 2 : 0) + (CAUSES.test(check) ? 0 : 1);
   // Parsing stops at an unclear line (`openLine`), so skip the early checks, which would miss the later steps.
   const isCut = blueprint.routes.some(({ openLine }) => openLine !== undefined);
-  const early = design.isComputed || isCut ? [] : earlyChecks(format, design, calculation);
+  const early = design.isComputed || isCut ? [] : earlyChecks(design, calculation);
   return [...design.checks, ...early]
     .filter(({ id }) => id !== "exact")
     .flatMap(({ id, label, part, faults }) =>

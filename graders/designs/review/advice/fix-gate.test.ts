@@ -26,7 +26,7 @@ const WRONG_DESIGNS = SYSTEM_SLUGS.flatMap((slug) =>
 const SAMPLE = WRONG_DESIGNS.toSorted((a, b) => a.rank - b.rank).slice(0, SAMPLE_SIZE);
 
 function grade(system: System, text: string): WorksheetReport {
-  return gradeWorksheet(system, parseWorksheet(text), { hints: false, threshold: 60 });
+  return gradeWorksheet(system, parseWorksheet(text), { threshold: 60 });
 }
 
 /** The findings that fail a design or cost points, each as `<check> <rule>`. */
@@ -54,7 +54,7 @@ function fixesOf(system: System, text: string, report: WorksheetReport) {
     });
   }
   const calculation = calculateSheet(subject, sheet);
-  const findings = findingsOf(report.design!, calculation, subject.format);
+  const findings = findingsOf(report.design!, calculation);
   const items = agendaOf(subject, report, calculation, findings).flatMap((it) => it.items);
   const item = items.find(({ kind }) => kind === "failure");
   const change = item && suggestChange(subject, text, item);

@@ -68,9 +68,7 @@ export function flawOf({ check, rule, assumes, ifNone, asks }: ReportedFinding):
 
 function outcomeOf(subject: Subject, sheet: Worksheet, skipsIncidents: boolean): Outcome {
   const verdict = judgeDesign(subject, sheet, { skipsIncidents });
-  const early = verdict.isComputed
-    ? []
-    : earlyChecks(subject.format, verdict, calculateSheet(subject, sheet));
+  const early = verdict.isComputed ? [] : earlyChecks(verdict, calculateSheet(subject, sheet));
   const findings = [...verdict.checks, ...early].flatMap(({ id, label, faults }) =>
     faults.map((it) => ({ ...it, check: id, label })),
   );

@@ -9,11 +9,6 @@ import type { DesignVerdict } from "../verdict/design-verdict.ts";
 import type { ReportedFinding } from "./findings.ts";
 import { type ToDo, toSettle, type WrittenPart } from "./to-do.ts";
 import { missingSupply, unfinishedRequests } from "./unfinished-requests.ts";
-import {
-  FAILURES_LISTED_FIRST,
-  UNKNOWN_NAMES_LISTED_AS_NAMES,
-} from "../../task/editions/behavior-changes.ts";
-import { isInForce } from "../../task/editions/editions.ts";
 
 export const IMPROVEMENTS = {
   dataModel: "data-model-to-improve",
@@ -28,7 +23,7 @@ export function leftToDo(
   findings: readonly ReportedFinding[],
 ): ToDo[] {
   const { design, reached, emptyParts, threshold } = report;
-  if (design === null || reached) return [];
+  if (reached) return [];
   const lacksEstimates = emptyParts.includes("estimates");
   const open = openItems(
     design,
@@ -38,7 +33,7 @@ export function leftToDo(
   const items: (ToDo | false)[] = [
     ...unreadLines(design),
     // Ask first which data the user's names refer to, since the answers may resolve other items.
-    ...design.questions.filter((it) => isAboutName(blueprint, it)).map(toAnswer),
+    ...design.questions.filter((it) => isAboutName(it)).map(toAnswer),
     lacksEstimates && !design.hasLoad && { kind: "estimate", says: { rule: "estimate-first" } },
     design.boxes.every(({ kind }) => kind === "client") && {
       kind: "addBoxes",
@@ -70,7 +65,6 @@ export function leftToDo(
     return kind === "answer" && sources.length > 0 && !sources.some(({ isGate }) => isGate);
   };
   if (needed.length === 0) return waysToMorePoints(report, findings);
-  if (!isInForce(FAILURES_LISTED_FIRST, blueprint.edition)) return needed;
   needed.sort((a, b) => Number(costsOnlyPoints(a)) - Number(costsOnlyPoints(b)));
   return withFailuresFirst(needed, faults);
 }
@@ -110,13 +104,9 @@ export function designToDos(
  * Whether a question asks which data one of the user's names refers to. An `ask-stand-in` question counts if it has
  * a note, which it gets when kata does not know a name.
  */
-function isAboutName({ edition }: Blueprint, { rule, note }: OpenQuestion): boolean {
+function isAboutName({ rule, note }: OpenQuestion): boolean {
   if (rule === "ask-data") return true;
-  return (
-    rule === "ask-stand-in" &&
-    note !== undefined &&
-    isInForce(UNKNOWN_NAMES_LISTED_AS_NAMES, edition)
-  );
+  return rule === "ask-stand-in" && note !== undefined;
 }
 
 function unreadLines({ problems, questions }: DesignVerdict): ToDo[] {

@@ -24,8 +24,8 @@ const ROUNDING = 0.02;
 
 /** Where a passing worksheet lost points. Amounts are rounded to tenths that add up to the total loss. */
 export function lossesOf(report: WorksheetReport): Loss[] {
-  const { design, reached, total } = report;
-  if (design === null || !reached) return [];
+  const { reached, total } = report;
+  if (!reached) return [];
   const exact = PARTS.flatMap((part) => lossesIn(report, part));
   const tenths = apportion(
     exact.map(({ points }) => points),

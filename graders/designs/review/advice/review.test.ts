@@ -4,7 +4,7 @@ import { renderMarkdown } from "../../../worksheets/render-markdown.ts";
 import { reviewWorksheet } from "../../../worksheets/review-worksheet.ts";
 import { PACKAGE_ROOT } from "../../../files/package-root.ts";
 import { editedSheet } from "../../../fixtures/design-sheet.ts";
-import { answersAndEdits } from "../../../fixtures/released-grades.ts";
+import { sampleOfRecords } from "../../../fixtures/released-grades.ts";
 import { BLANK_ROUND, shortenerSheet } from "../../../fixtures/round-sheets.ts";
 import { sizedShortener } from "../../../fixtures/sized-shortener.ts";
 import { loadSystem } from "../../authoring/open/load-system.ts";
@@ -13,7 +13,7 @@ import { parseWorksheet } from "../../sheet/document/parse-worksheet.ts";
 import { skipEstimates } from "../../sheet/edit/edit-front-matter.ts";
 import { createVariant } from "../../task/variant.ts";
 import { memoized } from "../../text/memoized.ts";
-import type { GradeOptions } from "../points/grade-sheet.ts";
+import type { GradeOptions } from "../points/grade-options.ts";
 import { toTenth } from "../points/mark.ts";
 
 const systemOf = memoized((slug) => loadSystem(PACKAGE_ROOT, slug));
@@ -21,7 +21,7 @@ const systemOf = memoized((slug) => loadSystem(PACKAGE_ROOT, slug));
 function review(text: string, options: Partial<GradeOptions> = {}) {
   const sheet = parseWorksheet(text);
   const system = systemOf(sheet.front!.system);
-  const report = gradeWorksheet(system, sheet, { hints: false, threshold: 60, ...options });
+  const report = gradeWorksheet(system, sheet, { threshold: 60, ...options });
   return { report, ...reviewWorksheet(system, sheet, report) };
 }
 
@@ -62,7 +62,7 @@ describe("what is left to do", () => {
       ["write links [id=counter, mode=insert]", "write links []"],
     ];
     const { subject, sheet } = editedSheet("url-shortener", { edits });
-    const report = gradeWorksheet(subject.system, sheet, { hints: false, threshold: 60 });
+    const report = gradeWorksheet(subject.system, sheet, { threshold: 60 });
     const { toDo } = reviewWorksheet(subject.system, sheet, report);
     const faults = report.design!.checks.flatMap((check) => check.faults);
     const challengeAt = (line?: number) => faults.find((it) => it.line === line)?.challenge;
@@ -101,34 +101,30 @@ describe("losses", () => {
   });
 });
 
-const STORED = answersAndEdits("0.4.0");
+const STORED = sampleOfRecords(7);
 
-test.for([1, 2])(
-  "in edition %i, a stored sheet has either things to do, or losses that add up",
-  (edition) => {
-    const reviews = STORED.filter((_, at) => at % 3 === edition).map(({ name, text: sheet }) => {
-      const { report, toDo, losses, withstood } = review(sheet, { edition });
-      const lost = report.reached ? toTenth(100 - toTenth(report.total.points)) : 0;
-      expect(toDo.length === 0, name).toBe(report.reached);
-      expect(toTenth(sum(losses.map(({ points }) => points))), name).toBe(lost);
+test("a stored sheet has either things to do, or losses that add up", () => {
+  const reviews = STORED.map(({ name, text: sheet }) => {
+    const { report, toDo, losses, withstood } = review(sheet);
+    const lost = report.reached ? toTenth(100 - toTenth(report.total.points)) : 0;
+    expect(toDo.length === 0, name).toBe(report.reached);
+    expect(toTenth(sum(losses.map(({ points }) => points))), name).toBe(lost);
+    expect(
+      losses.filter(({ label }) => label === undefined),
+      name,
+    ).toEqual([]);
+    if (!report.reached) expect(withstood, name).toEqual([]);
+    // While a required check fails, the advice must never be to earn more points.
+    if (report.design!.missedGates.length > 0)
       expect(
-        losses.filter(({ label }) => label === undefined),
+        toDo.filter(({ rule }) => rule.endsWith("-to-improve")),
         name,
       ).toEqual([]);
-      if (!report.reached) expect(withstood, name).toEqual([]);
-      // While a required check fails, the advice must never be to earn more points.
-      if (report.design!.missedGates.length > 0)
-        expect(
-          toDo.filter(({ rule }) => rule.endsWith("-to-improve")),
-          name,
-        ).toEqual([]);
-      return { lost, toDo };
-    });
-    // These worksheets were written for the first edition, so all of them may fail in the second.
-    expect(edition > 1 || reviews.some(({ lost }) => lost > 0)).toBe(true);
-    expect(reviews.some(({ toDo }) => toDo.length > 1)).toBe(true);
-  },
-);
+    return { lost, toDo };
+  });
+  expect(reviews.some(({ lost }) => lost > 0)).toBe(true);
+  expect(reviews.some(({ toDo }) => toDo.length > 1)).toBe(true);
+});
 
 test("a slow provider is not ticked while it makes a request miss its time limit", () => {
   const { report, withstood } = review(

@@ -1,5 +1,4 @@
 import type { Worksheet } from "../../sheet/document/parse-worksheet.ts";
-import { TYPED } from "../../sheet/edit/dialect.ts";
 import type { WorksheetReport } from "../points/worksheet-report.ts";
 import { calculateSheet } from "../verdict/calculate-sheet.ts";
 import type { Subject } from "../verdict/subject.ts";
@@ -27,13 +26,12 @@ export function reviewOf(
   report: WorksheetReport,
   skipsRemedies: boolean,
 ): Review {
-  if (report.design === null) return NO_REVIEW;
   const calculation = calculateSheet(subject, sheet);
-  const findings = findingsOf(report.design, calculation, subject.format);
+  const findings = findingsOf(report.design, calculation);
   const notationFor = notationFinder(subject, sheet);
   // No suggested fixes in a mock interview: they come from the reference answer, which it must not reveal.
   const isInterview = sheet.front?.hasKeyEstimates === true;
-  const hasRemedies = subject.format.dialect === TYPED && !skipsRemedies && !isInterview;
+  const hasRemedies = !skipsRemedies && !isInterview;
   const toDo = leftToDo(report, calculation.blueprint, findings).map((item) => {
     const finding = hasRemedies ? failureIn(item, report) : undefined;
     return { ...listed(item), ...(finding && notationFor(finding)) };

@@ -1,7 +1,6 @@
 import type { Calculation } from "../../calculate/calculation.ts";
 import type { SteadyEvent } from "../../calculate/events.ts";
 import type { Load } from "../../calculate/load.ts";
-import { maxUseIn } from "../../calculate/scenario.ts";
 import { peakTarget, spreadTarget } from "../../calculate/size-boxes.ts";
 import { bytesIn, useOf } from "../../calculate/use.ts";
 import type { Box } from "../../design/design.ts";
@@ -44,10 +43,9 @@ export function sizeArithmetic({ blueprint, loads, sizes }: Calculation, name: s
   const forData = held / bytes / TARGET_FULLNESS;
   const forPeak = roundUp(Math.max(1, share / target, forData));
   const [event] = loads.events
-    .flatMap(({ check, scenario, loads: all }) => {
+    .flatMap(({ check, loads: all }) => {
       const own = all.get(box);
-      // Skip scenarios that allow over 100% utilization, where load ÷ capacity would not give the size.
-      if (own === undefined || maxUseIn(blueprint, scenario) > 1) return [];
+      if (own === undefined) return [];
       const spreadOver = { ...own, shardReads: 0, shardWrites: 0 };
       const needed = useOf(box, spreadOver, { shards: 1, copies }).share;
       return { topic: TOPICS[check], load: spreadOver, needed };

@@ -2,7 +2,7 @@ import type { Calculation } from "../../calculate/calculation.ts";
 import type { WorksheetReport } from "../points/worksheet-report.ts";
 import { isStrainedBy } from "../verdict/tested-scenarios.ts";
 import type { Check } from "../../rules/check.ts";
-import { CHECK_GUIDES, comparisonOf } from "../../rules/look-up.ts";
+import { CHECK_GUIDES } from "../../rules/look-up.ts";
 import type { DesignVerdict } from "../verdict/design-verdict.ts";
 
 const NO_EVENT = /^(?:request\.|question\.|jobs|exact|sizes)/;
@@ -12,7 +12,7 @@ export function withstoodEvents(
   { design, reached }: WorksheetReport,
   calculation: Calculation,
 ): string[] {
-  if (design === null || !reached || design.missedGates.length > 0) return [];
+  if (!reached || design.missedGates.length > 0) return [];
   return withstoodChecks(design, calculation).map(({ label }) => label);
 }
 
@@ -21,13 +21,11 @@ function withstoodChecks(design: DesignVerdict, calculation: Calculation): Check
   return design.checks
     .filter(({ id, part, untested }) => part === undefined && !untested && !NO_EVENT.test(id))
     .filter(({ faults }) => faults.length === 0)
-    .filter(({ id }) => isEarnedPass(id, design, calculation) && !isStrainedBy(id, calculation));
+    .filter(({ id }) => isEarnedPass(id, calculation) && !isStrainedBy(id, calculation));
 }
 
-/** Whether passing a check is due to the user's design, rather than to sizes that kata chose or undrawn requests. */
-function isEarnedPass(id: string, design: DesignVerdict, { blueprint }: Calculation): boolean {
-  const { needsSizes = false, isPutToTest } = CHECK_GUIDES.get(id)?.evidence ?? {};
-  const dependsOnSizes = needsSizes || comparisonOf(id).dependsOnSizes === true;
-  if (dependsOnSizes && design.sizedByKata.length > 0) return false;
+/** Whether passing a check is due to the user's design, rather than to undrawn requests. */
+function isEarnedPass(id: string, { blueprint }: Calculation): boolean {
+  const { isPutToTest } = CHECK_GUIDES.get(id)?.evidence ?? {};
   return blueprint.sketched.length === 0 || (isPutToTest?.(blueprint, blueprint.routes) ?? true);
 }

@@ -19,7 +19,7 @@ export function askAgain(
   const id = finding.check.replace("question.", "");
   const step = steps.find((it) => it.line === finding.line && id in it.attributes);
   const logic = task.logic?.[id];
-  const question = logic ?? task.retiredQuestions?.[id];
+  const question = logic ?? task.followUpQuestions[id];
   if (step === undefined || question === undefined) return undefined;
   const { line, part } = step;
   const written = sheet.split(/\r\n|\r|\n/)[line - 1] ?? "";

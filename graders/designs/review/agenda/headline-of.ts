@@ -10,7 +10,6 @@ import type { BoardPlace } from "./place.ts";
 
 /**
  * The definition's custom headline for a finding, or else the headline of its rule.
- * @param definition the design problem with the parts of all editions, since flaws are identified by list index
  */
 export function headlineOf(
   definition: DesignTask,

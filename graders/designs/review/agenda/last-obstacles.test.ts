@@ -5,7 +5,7 @@ import { calculateSheet } from "../verdict/calculate-sheet.ts";
 import { agendaOf } from "./agenda.ts";
 
 const { subject, sheet } = editedSheet("uber", { edits: [] });
-const options = { hints: false, threshold: 60, skipsIncidents: true };
+const options = { threshold: 60, skipsIncidents: true };
 const report = gradeWorksheet(subject.system, sheet, options);
 const calculation = calculateSheet(subject, sheet);
 

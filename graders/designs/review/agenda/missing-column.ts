@@ -16,7 +16,7 @@ export function missingColumn(blueprint: Blueprint, item: OpenItem): MissingColu
   const finding = item.findings.find(({ check }) => check.startsWith("question."));
   if (finding === undefined) return undefined;
   const { task, design } = blueprint;
-  const { options = [] } = task.retiredQuestions?.[finding.check.replace("question.", "")] ?? {};
+  const { options = [] } = task.followUpQuestions[finding.check.replace("question.", "")] ?? {};
   const fixes = options.filter((it) => !it.consequence && (it.saidBy || it.needs.length > 0));
   const isUnseen = (it: Condition): it is FieldCondition =>
     "field" in it && hasField(blueprint, it) !== true;

@@ -28,7 +28,7 @@ export type OpenItem = {
   /** What breaks. For a question, what breaks under kata's assumption. */
   readonly failure?: Failure | undefined;
 } & (
-  | { readonly kind: "failure" | "clarify" | "unreadable" | "draw" | "size" | "partitionKey" }
+  | { readonly kind: "failure" | "clarify" | "unreadable" | "draw" | "partitionKey" }
   | { readonly kind: "proposals"; readonly questions: readonly OpenQuestion[] }
   | {
       readonly kind: "trace";
@@ -60,14 +60,12 @@ const ORDER: readonly OpenItem["kind"][] = [
   "failure",
   "clarify",
   "tick",
-  "size",
   "partitionKey",
   "write",
 ];
 
 /** Questions that decide what a step means: about its components' kinds, its data and its provider. */
 const MEANINGS = new Set(["confirm-kind", "ask-data", "ask-provider"]);
-const SIZES = /^(?:(?:machines|copies|shards)-missing|incident-needs-size)$/;
 
 /** The open items, in the order in which to ask. A passing worksheet may still have questions that earn points. */
 export function openItemsOf(
@@ -77,7 +75,6 @@ export function openItemsOf(
   findings: readonly ReportedFinding[],
 ): OpenItem[] {
   const { design } = report;
-  if (design === null) return [];
   const toDos = leftToDo({ ...report, reached: false }, blueprint, findings);
   return itemsToDo(definition, design, blueprint, toDos);
 }
@@ -170,7 +167,6 @@ function itemOf(
       const { finding } = toDo;
       const { rule, check } = finding;
       if (finding.isQuestion !== true) return undefined;
-      if (SIZES.test(rule)) return { ...item, kind: "size" };
       if (check === "sizes") return { ...item, kind: "partitionKey" };
       return rule === "not-answered" || rule === "several-answers"
         ? { ...item, key: check, place: {}, kind: "tick", id: check.slice("question.".length) }

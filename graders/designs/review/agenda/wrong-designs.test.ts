@@ -11,7 +11,7 @@ const SLUGS = readdirSync(SYSTEMS).filter((name) => !name.endsWith(".json"));
 /** Rules whose sentences quote text that the definition's author wrote for the report. */
 const QUOTING = new Set(
   `wrong-answer known-flaw wrong-order needless-wait answer-too-early wrong-kind-of-store
-  operation-harmful-status`.split(/\s+/),
+  operation-harmful-status scenario-not-handled`.split(/\s+/),
 );
 
 /** Wrong designs whose mistake also triggers a higher-ranked rule than their file names, mapped to that rule. */
@@ -47,6 +47,20 @@ const CAUSES: Readonly<Record<string, string>> = {
   "whatsapp/files-in-database": "files-in-database",
 };
 
+/** Wrong designs that have a second flaw, which ranks above their own, mapped to the rule that finds it. */
+const SECOND_FLAWS: Readonly<Record<string, string>> = {
+  "ad-click-aggregation/row-per-click": "attribute-without-column",
+  "collaborative-editor/edits-in-one-row": "scenario-not-handled",
+  "live-comments/poll-the-database": "scenario-not-handled",
+  "online-auction/cache-decides": "delays-add-up",
+  "online-auction/highest-then-insert": "delays-add-up",
+  "online-auction/lock-expires": "hot-key-writes",
+  "online-auction/price-row-unguarded": "delays-add-up",
+  "online-auction/winner-from-cache": "delays-add-up",
+  "payments/no-ledger-table": "attribute-without-column",
+  "top-k/no-room-to-catch-up": "ranking-of-partial-totals",
+};
+
 test.for(SLUGS)("each wrong design of %s opens on its own flaw, in a few words", (slug) => {
   const complaints: string[] = [];
   for (const file of readdirSync(`${SYSTEMS}/${slug}/wrong-designs`)) {
@@ -54,13 +68,13 @@ test.for(SLUGS)("each wrong design of %s opens on its own flaw, in a few words",
     const [fails = "", rule] = ["fails", "rule"].map(
       (key) => new RegExp(`^${key}: (.+)`, "m").exec(text)?.[1],
     );
-    // Edition 3 also fails the designs whose only mistake is a wrong multiple-choice answer.
+    // The only mistake of such a design is an answer that the interviewer asks for aloud.
+    if (/^follow-up:/m.test(text)) continue;
     const { entries, open, causes, words, crashedIn } = review(
       slug,
       basename(file, ".md"),
       [],
       fails,
-      3,
     );
     const worst = causes.slice(0, 3);
     const complain = (what: string): number => complaints.push(`${slug}/${file}: ${what}`);
@@ -68,7 +82,8 @@ test.for(SLUGS)("each wrong design of %s opens on its own flaw, in a few words",
     const isUnfinished = open.some(
       (it) => it.kind === "trace" && `request.${it.request}` === fails && it.isBegun,
     );
-    const cause = CAUSES[`${slug}/${basename(file, ".md")}`];
+    const name = `${slug}/${basename(file, ".md")}`;
+    const cause = CAUSES[name] ?? SECOND_FLAWS[name];
     const isOwn = cause ? first?.rule === cause : first?.check === fails && first.rule === rule;
     const isAsked = open.some((it) => it.kind === "clarify" && it.says.rule === rule);
     if (!isOwn && !isAsked && !(rule === "step-missing" && isUnfinished))

@@ -22,6 +22,6 @@ payments(id pk, city_id, trip_id, status, created_at, unique (${key}))`,
         Payment worker->>Trips DB: write payments [state=done]`,
     },
   };
-  const { design } = gradeChanged("uber", changes, { edition: 4, skipsIncidents: true });
+  const { design } = gradeChanged("uber", changes, { skipsIncidents: true });
   expect(findingsIn(design!, "retry")).toHaveLength(stops ? 0 : 1);
 });

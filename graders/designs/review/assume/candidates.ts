@@ -9,12 +9,6 @@ import { columnsOf, uniqueKeys } from "../../rules/tables/unique-keys.ts";
 import { STATUS } from "../../rules/writes/column-words.ts";
 import { callerKeyOf, mentionsCaching } from "../../sheet/implied-attributes.ts";
 import { isId, isRowId } from "../../sheet/tables/column-kinds.ts";
-import {
-  ASKS_LOGIC,
-  PARENT_ID_IS_IDEMPOTENCY_KEY,
-  UNIQUE_INPUT_IS_IDEMPOTENCY_KEY,
-} from "../../task/editions/behavior-changes.ts";
-import { isInForce } from "../../task/editions/editions.ts";
 import { purposeOf } from "../../text/field-purpose.ts";
 import { isSameName, nameWords } from "../../text/names.ts";
 
@@ -53,8 +47,7 @@ export const CANDIDATES: Readonly<Record<string, (step: SilentStep) => Candidate
   copy: () => [plain("nearest")],
   fail: () => [plain("stop")],
   sharedBy: () => [plain("all")],
-  mode: (step) =>
-    step.question.topic === "race" ? safeLogic(step, "update") : [plain("overwrite")],
+  mode: (step) => (step.question.topic === "race" ? [] : [plain("overwrite")]),
   // `after` applies to consumers, and `none` to senders: they are asked only at an async arrow, so likely don't
   // wait.
   ack: () => [safe("after"), plain("none")],
@@ -66,11 +59,6 @@ export const CANDIDATES: Readonly<Record<string, (step: SilentStep) => Candidate
   id: safeId,
   state: likelyStates,
 };
-
-/** Assumes a favorable value for the user's own logic. Returns nothing in editions that ask about logic instead. */
-function safeLogic({ blueprint }: SilentStep, value: string): Candidate[] {
-  return isInForce(ASKS_LOGIC, blueprint.edition) ? [] : [safe(value)];
-}
 
 function earlierSteps({ route, step }: SilentStep): string[] {
   return route.steps.slice(0, route.steps.indexOf(step)).map(stepNameOf);
@@ -112,8 +100,7 @@ function keyInTable(silent: SilentStep): Candidate[] {
  */
 function isUniqueByParent({ blueprint, route, step }: SilentStep, table: WrittenEntity): boolean {
   const { guard, mode = guard === "unique" ? "insert" : "" } = step.attributes;
-  if (mode !== "insert" || !isInForce(PARENT_ID_IS_IDEMPOTENCY_KEY, blueprint.edition))
-    return false;
+  if (mode !== "insert") return false;
   const isPartitionKey = (name: string): boolean => hasName(step.to.shardKey.split(/\W+/), name);
   const isCreated = (it: Step): boolean =>
     consumerOf(it) === consumerOf(step) &&
@@ -137,7 +124,6 @@ function isUniqueByParent({ blueprint, route, step }: SilentStep, table: Written
 
 /** Whether a unique key consists only of values that a retry repeats: request fields, and optionally the user. */
 function isUniqueByInput({ blueprint, route, step }: SilentStep, table: WrittenEntity): boolean {
-  if (!isInForce(UNIQUE_INPUT_IS_IDEMPOTENCY_KEY, blueprint.edition)) return false;
   const { operations } = blueprint.design.pickable;
   const { inputs = [] } = operations.get(route.task?.operation ?? "") ?? {};
   const { guard, column } = step.attributes;
@@ -196,13 +182,12 @@ function likelyStates(silent: SilentStep): Candidate[] {
   const columns = stepTableOf(blueprint, step)?.table.columns;
   const hasStatus = columns?.some(({ name }) => nameWords(name).some((it) => STATUS.test(it)));
   if (hasStatus === false) return [];
-  if (step.verb === "read") return safeLogic(silent, "pending");
+  if (step.verb === "read") return [];
   const isFirst = route.task !== undefined && !earlierSteps(silent).includes(stepNameOf(step));
   const later = isFirst ? blueprint.steps : route.steps.slice(route.steps.indexOf(step));
   const isCompleted = later.some(
     (it) => stepNameOf(it) === stepNameOf(step) && it.line !== step.line,
   );
   if (!isCompleted) return [plain("done")];
-  const pending = safeLogic(silent, "pending");
-  return [...pending, { ...plain("done"), hidesBreak: pending.length === 0 }];
+  return [{ ...plain("done"), hidesBreak: true }];
 }

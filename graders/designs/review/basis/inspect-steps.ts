@@ -1,4 +1,4 @@
-import type { Blueprint } from "../../calculate/blueprint.ts";
+import { Blueprint } from "../../calculate/blueprint.ts";
 import type { Calculation } from "../../calculate/calculation.ts";
 import { weakenedSteps } from "../../replay/weaken.ts";
 import { checkSteps } from "../../rules/apply-rules.ts";
@@ -46,7 +46,7 @@ export function inspectSteps(
       request === undefined || challenges.some((it) => it.requests.includes(request)),
   );
   for (const { design: weakDesign, step, lacks } of weakenedSteps(design, paths)) {
-    const weak = new subject.format.Blueprint(subject, weakDesign, sketched);
+    const weak = new Blueprint(subject, weakDesign, sketched);
     // Skip a removal that breaks a request, since the other rules run only on working requests.
     if (lacks === "step" && checkSteps(weak).some(({ faults }) => faults.length > 0)) continue;
     for (const breach of breachesIn(calculation, weak, topics)) {

@@ -76,7 +76,7 @@ function isReplayed(
     racedSteps.includes(it.step ?? "") &&
     (it.in === undefined || requests.includes(it.in)) &&
     holds(blueprint, it) === true;
-  const options = blueprint.task.retiredQuestions?.[id]?.options ?? [];
+  const options = blueprint.task.followUpQuestions[id]?.options ?? [];
   return options.some(
     ({ consequence, needs }) =>
       consequence === undefined &&

@@ -8,7 +8,7 @@ function robots(ending: string) {
     ["read hosts [ttl=1h]", "read hosts []"],
     ["Crawl DB: read hosts\n  end", `Crawl DB: read hosts\n${ending}`],
   ];
-  return challengesWithBases(editedSheet("web-crawler", { edits }, 5))["robots"];
+  return challengesWithBases(editedSheet("web-crawler", { edits }))["robots"];
 }
 
 const WRITE = "Fetcher->>Fetcher: write hosts [ttl=1h]";

@@ -43,7 +43,7 @@ describe.each(PROBLEMS)("%s", (slug) => {
 
   test.for(mistakes)("$challenge gets no green check with $mistake", (mistake) => {
     const { challenge, wrongDesign, edits = [] } = mistake;
-    const edited = editedSheet(slug, { wrongDesign, edits }, 5);
+    const edited = editedSheet(slug, { wrongDesign, edits });
     const { challenges, checks } = judgeDesign(edited.subject, edited.sheet);
     // Make sure the design is readable. Otherwise the challenge would lack a green check for the wrong reason.
     const rules = checks.flatMap(({ faults }) => faults).map(({ rule }) => rule);

@@ -9,13 +9,9 @@ const PRIMARY = "primary key (chatID, clientMessageID), index (chatID, seq)";
 
 /** The challenge `sentTwice` of a chat whose messages table itself refuses a retry. */
 function sentTwice(kind: string, keys: string) {
-  const { subject, sheet } = editedSheet(
-    "whatsapp",
-    {
-      edits: [["write dedupKeys [key=caller] + write messages [", "write messages [key=caller, "]],
-    },
-    5,
-  );
+  const { subject, sheet } = editedSheet("whatsapp", {
+    edits: [["write dedupKeys [key=caller] + write messages [", "write messages [key=caller, "]],
+  });
   const tables = sheet.slots
     .get("dataModel")!
     .body.replace(
@@ -24,7 +20,7 @@ function sentTwice(kind: string, keys: string) {
     )
     .replace(/^- dedupKeys.*/m, "");
   const changes = `## Data model\n\`\`\`\n${tables}\n\`\`\`\n## Boxes\n| Messages DB | ${kind} | | | | chatID |`;
-  const changed = withChanges(sheet, changes, subject.format);
+  const changed = withChanges(sheet, changes);
   return challengesWithBases({ subject, sheet: changed })["sentTwice"]!;
 }
 

@@ -8,10 +8,9 @@ import { countsByBasis, isTested } from "../challenges/challenge-verdict.ts";
 import { calculateSheet } from "../verdict/calculate-sheet.ts";
 import { judgeDesign } from "../verdict/judge-design.ts";
 import { statementOf } from "../wording/word.ts";
-import { assumedLogic } from "./assumed-logic.ts";
 
-function ours(slug: string, edits: [string, string][] = [], edition?: number) {
-  return challengesWithBases(editedSheet(slug, { edits }, edition));
+function ours(slug: string, edits: [string, string][] = []) {
+  return challengesWithBases(editedSheet(slug, { edits }));
 }
 
 test.for([
@@ -73,14 +72,9 @@ test("a challenge that its problem marks as untestable gives the reason", () => 
   expect(statementOf(toExplain!.reason)).toMatch(/in any design\. It is prose\.$/);
 });
 
-test("assumed logic takes the green check, and an assumed setting does not", () => {
-  const edits: [string, string][] = [
-    [" [ack=after]", ""],
-    [" [except=largest] add the ID to each follower's feed", ""],
-  ];
-  const { celebrity, serverDies } = ours("twitter", edits, 4);
-  expect(celebrity!.basis).toBe("assumed");
-  expect(assumedLogic(celebrity!)[0]).toMatch(/^your fan-out skips celebrities/);
+test("an assumed setting does not take the green check", () => {
+  const edits: [string, string][] = [[" [ack=after]", ""]];
+  const { serverDies } = ours("twitter", edits);
   expect(serverDies!.assumed).not.toEqual([]);
   expect(serverDies!.basis).toBe("replayed");
 });
@@ -127,7 +121,7 @@ test.for([
     [BID, bid],
     [CLOSE, `UPDATE auctions SET status = 'closed' WHERE ${condition}`],
   ];
-  const { timeIsUp } = ours("online-auction", condition === undefined ? [] : edits, 5);
+  const { timeIsUp } = ours("online-auction", condition === undefined ? [] : edits);
   expect(timeIsUp!.basis).toBe("drawn");
   expect(timeIsUp!.toExplain!.ask).toContain("at the last moment");
   expect(timeIsUp!.tried!.some(({ rule }) => rule === "tried-replays")).toBe(isRefused);
@@ -169,7 +163,7 @@ test("a bid is refused after a close that deletes the auction", () => {
     [BID, "UPDATE auctions SET priceMinor = ? WHERE status = 'open' + write bids [key=caller]"],
     [CLOSE, "DELETE FROM auctions WHERE status = 'open'"],
   ];
-  const { subject, sheet } = editedSheet("online-auction", { edits }, 5);
+  const { subject, sheet } = editedSheet("online-auction", { edits });
   const { blueprint } = calculateSheet(subject, sheet);
   const writerIn = (request: string): Writer => {
     const route = blueprint.route(request)!;

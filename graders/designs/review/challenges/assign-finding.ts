@@ -123,7 +123,7 @@ function topicOf(task: DesignTask, check: string, finding: DraftFinding): Topic 
   const broken = topicBrokenBy(finding.rule);
   if (broken !== undefined) return broken;
   const { reason } = (finding.params ?? {}) as PlaceParams;
-  const questions = { ...task.questions, ...task.logic, ...task.retiredQuestions };
+  const questions = { ...task.questions, ...task.logic, ...task.followUpQuestions };
   const flaws = Object.values(task.requests).flatMap((request) => request.flaws);
   const skill =
     familyOf(check) === "question"

@@ -2,7 +2,7 @@ import { expect, test } from "vitest";
 import { gradeChanged, gradeEdited } from "../../../fixtures/design-sheet.ts";
 import type { WorksheetReport } from "../points/worksheet-report.ts";
 
-const OPTIONS = { edition: 4 };
+const OPTIONS = {};
 
 function assumedIn({ design }: WorksheetReport, id: string): string[] {
   const { state, assumed = [] } = design!.challenges.find((it) => it.id === id)!;
@@ -10,10 +10,8 @@ function assumedIn({ design }: WorksheetReport, id: string): string[] {
   return assumed.map(({ rule }) => rule);
 }
 
-test.for([
-  ["celebrity", "except=largest", "assumed-logic"],
-  ["serverDies", "ack=after", "assumed-safe"],
-] as const)("a pass of %s says that kata has assumed %s", ([id, stated, rule]) => {
+test("a pass says that kata has assumed a setting", () => {
+  const [id, stated, rule] = ["serverDies", "ack=after", "assumed-safe"];
   const silent = gradeEdited("twitter", { edits: [[`[${stated}]`, "[]"]] }, OPTIONS);
   expect(assumedIn(silent, id)).toContain(rule);
   expect(assumedIn(gradeEdited("twitter", { edits: [] }, OPTIONS), id)).not.toContain(rule);

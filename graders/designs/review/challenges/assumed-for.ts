@@ -4,8 +4,6 @@ import { isDurableWrite } from "../../design/design.ts";
 import { questionsRaisedBy, statedAnswer } from "../../rules/conditions/drawn-answers.rule.ts";
 import { attributeValue } from "../../task/attributes.ts";
 import type { Challenge } from "../../task/challenge.ts";
-import { CHALLENGES_DECIDE } from "../../task/editions/behavior-changes.ts";
-import { isInForce } from "../../task/editions/editions.ts";
 import { type Diagnostic, diagnosticOf } from "../../text/diagnostic.ts";
 import { distinctReasons } from "./distinct-reasons.ts";
 import { assignFinding } from "./assign-finding.ts";
@@ -18,7 +16,6 @@ export function assumedFor(
   assumptions: readonly Assumption[],
 ): Diagnostic[] {
   const { blueprint, sizes } = calculation;
-  if (!isInForce(CHALLENGES_DECIDE, blueprint.edition)) return [];
   const assumed: Diagnostic[] = [];
   for (const [id, question] of questionsRaisedBy(blueprint)) {
     const { assumes, options } = question;

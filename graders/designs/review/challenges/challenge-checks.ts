@@ -5,8 +5,6 @@ import { type Check, type Finding, isAsked } from "../../rules/check.ts";
 import { topicOfCheck } from "../../rules/look-up.ts";
 import type { Challenge } from "../../task/challenge.ts";
 import { challengesOf } from "../../task/default-challenges.ts";
-import { CHALLENGES_DECIDE } from "../../task/editions/behavior-changes.ts";
-import { isInForce } from "../../task/editions/editions.ts";
 import { assignFinding } from "./assign-finding.ts";
 import type { ChallengeVerdict } from "./challenge-verdict.ts";
 import { challengesBehind } from "./hidden-failures.ts";
@@ -32,7 +30,6 @@ export function withChallenges(
   check: Check,
   overruled: Overruled,
 ): Check {
-  const decides = isInForce(CHALLENGES_DECIDE, calculation.blueprint.edition);
   const faults: Finding[] = [];
   for (const found of check.faults) {
     // A finding that would only cost points becomes blocking if it keeps kata from testing a challenge.
@@ -45,7 +42,7 @@ export function withChallenges(
       finding.isGate || (isNamed === true && canBeSettled && !NOT_FAILURES.has(finding.rule));
     if (challenge === undefined || !counts) faults.push(finding);
     else if (overruled.get(`challenge.${challenge.id}`) !== "accept")
-      faults.push({ ...finding, challenge: challenge.id, isGate: finding.isGate || decides });
+      faults.push({ ...finding, challenge: challenge.id, isGate: true });
   }
   return { ...check, faults };
 }
@@ -58,24 +55,23 @@ export function coversCheck({ covers }: Challenge, check: string): boolean {
 
 /** Withholds the points of challenges that did not pass, and adds a `challenges` check for any other blocker. */
 export function withOutcomes(
-  { task, edition }: Blueprint,
+  { task }: Blueprint,
   checks: readonly Check[],
   verdicts: readonly ChallengeVerdict[],
 ): Check[] {
-  const decides = isInForce(CHALLENGES_DECIDE, edition);
   const faults: Finding[] = [];
   for (const { id, reasons } of verdicts)
     if (reasons[0]?.rule === "rejected-by-ruling")
       faults.push({ rule: "rejected-by-ruling", isGate: true, line: undefined, challenge: id });
   const titles = verdicts.filter(({ state }) => state === "on-your-word").map((it) => it.title);
-  if (decides && titles.length > MAX_ON_YOUR_WORD)
+  if (titles.length > MAX_ON_YOUR_WORD)
     faults.push({
       rule: "too-much-on-your-word",
       params: { titles },
       isGate: true,
       line: undefined,
     });
-  const missed = decides ? verdicts.filter(forfeitsPoints) : [];
+  const missed = verdicts.filter(forfeitsPoints);
   const result = checks.map((check) => withoutPointsOf(missed, challengesOf(task), check));
   const own = { id: "challenges", label: "Challenges", weight: 0, faults };
   if (faults.length > 0) return [...result, own];

@@ -13,7 +13,7 @@ const ORDERS = fc.sample(fc.array(fc.nat(), { minLength: 6, maxLength: 6 }), {
   seed: 7,
   numRuns: 2,
 });
-const OPTIONS = { hints: false, threshold: 60, skipsIncidents: true };
+const OPTIONS = { threshold: 60, skipsIncidents: true };
 
 interface FlawedDesign {
   readonly name: string;

@@ -21,7 +21,7 @@ const challenge = (id: string, covers: object[], requests: string[] = []) => ({
 });
 
 function judge(challenges: object[] | undefined, toy: Toy, ...notes: string[]) {
-  const whole = { edition: 4, ...toy, task: { challenges, ...toy.task } };
+  const whole = { ...toy, task: { challenges, ...toy.task } };
   const sheet = notes.reduce((text, note) => withChallengeNote(text, note), toySheet(whole));
   const verdict = judgeToy(whole, sheet);
   const states = Object.fromEntries(verdict.challenges.map(({ id, state }) => [id, state]));
@@ -90,19 +90,15 @@ test("an overload belongs to the request that causes it, and hides the loss of a
 
 // Nine machines take 45,000 requests a second, and six take 30,000.
 test.for([
-  ["failover", 4, "passed", []],
-  ["zone", 4, "failed", ["zone"]],
-  ["zone", 3, "failed", []],
-] as const)(
-  "lost points for a zone, covered as %s in edition %i",
-  ([name, edition, state, gates]) => {
-    const toy = { edition, getTask: { rate: "32000 / second" } };
-    expect(judge([challenge("failover", [{ findings: [name] }])], toy)).toMatchObject({
-      states: { failover: state },
-      gates,
-    });
-  },
-);
+  ["failover", "passed", []],
+  ["zone", "failed", ["zone"]],
+] as const)("lost points for a zone, covered as %s", ([name, state, gates]) => {
+  const toy = { getTask: { rate: "32000 / second" } };
+  expect(judge([challenge("failover", [{ findings: [name] }])], toy)).toMatchObject({
+    states: { failover: state },
+    gates,
+  });
+});
 
 test("the count says how many of the passed challenges kata has not fully tested", () => {
   const passed = (["replayed", "drawn", "assumed"] as const).map(
@@ -131,11 +127,10 @@ describe("an optional request that is left out", () => {
     });
   });
 
-  test.for([
-    [3, []],
-    [4, ["request.get"]],
-  ] as const)("is required from its coreSinceEdition: edition %i", ([edition, gates]) => {
-    expect(judge(both, { ...toy, edition, getTask: { coreSinceEdition: 4 } }).gates).toEqual(gates);
+  test("is required once it is a core request", () => {
+    expect(
+      judge(both, { ...toy, task: { ...toy.task, coreRequests: ["put", "get"] } }).gates,
+    ).toEqual(["request.get"]);
   });
 });
 
@@ -165,11 +160,8 @@ describe("what kata cannot verify", () => {
   });
 });
 
-test.for([
-  ["an older worksheet", [RACE], 3],
-  ["a task without challenges", undefined, 4],
-] as const)("%s gets the general challenges that apply", ([, challenges, edition]) => {
-  const { states } = judge(challenges && [...challenges], { ...racing("[guard=none]"), edition });
+test("a problem without challenges gets the general challenges that apply", () => {
+  const { states } = judge(undefined, { ...racing("[guard=none]") });
   expect(states).toEqual({ load: "passed", race: "failed", crash: "passed", failover: "passed" });
 });
 
@@ -181,14 +173,14 @@ test("a general challenge waits for every core request of a partial sheet", () =
   expect(load).toMatchObject({ state: "not-checked", reasons: [{ rule: "challenge-left-out" }] });
 });
 
-test.for([3, 4])("the answer “Something else” is on the user's word in edition %i", (edition) => {
+test("the answer “Something else” is on the user's word", () => {
   const options = [
     { text: "Lock." },
     { text: "Hope.", consequence: "both win" },
     { text: "Wait.", consequence: "both win" },
   ];
   const questions = { winner: { ask: "Who wins?", skill: "races", isVital: true, options } };
-  const toy = { ...racing("[guard=lock]"), edition, task: { questions }, answers: "winner: z" };
+  const toy = { ...racing("[guard=lock]"), task: { questions }, answers: "winner: z" };
   const { states } = judge([challenge("race", [{ findings: ["question.winner"] }])], toy);
   expect(states["race"]).toBe("on-your-word");
 });
@@ -219,7 +211,7 @@ describe("a challenge that names an incident", () => {
       mayLose: 0.5,
     });
     const challenges = [Challenge.parse(challenge("stall", [{ findings: ["incident.test"] }]))];
-    const subject = defaultSubject(system, { ...system.design!, challenges }, 4);
+    const subject = defaultSubject(system, { ...system.design!, challenges });
     expect(judgeDesign(subject, parseWorksheet(answerText))).toMatchObject({
       challenges: [{ state: "needs-answer" }],
       missedGates: ["incident.test"],

@@ -9,8 +9,6 @@ import { shareQueue } from "../../rules/steps/shapes.ts";
 import type { ChallengeNotes } from "../../sheet/challenge-notes.ts";
 import type { Challenge } from "../../task/challenge.ts";
 import { challengesOf } from "../../task/default-challenges.ts";
-import { CHALLENGES_DECIDE } from "../../task/editions/behavior-changes.ts";
-import { isInForce } from "../../task/editions/editions.ts";
 import { type Diagnostic, diagnosticOf } from "../../text/diagnostic.ts";
 import { distinctReasons } from "./distinct-reasons.ts";
 import { assumedFor } from "./assumed-for.ts";
@@ -85,7 +83,6 @@ function outcomeOf(
  */
 function missedIncidents(challenge: Challenge, { calculation, checks }: Evidence): Diagnostic[] {
   const { blueprint } = calculation;
-  if (!isInForce(CHALLENGES_DECIDE, blueprint.edition)) return [];
   const missed: Diagnostic[] = [];
   for (const { id, label, faults } of checks.filter((it) => familyOf(it.id) === "incident")) {
     const { event, request = "" } = blueprint.task.incidents?.[id.replace("incident.", "")] ?? {};
@@ -183,9 +180,8 @@ function unverifiedByChallenge({
 }
 
 /** Whether two requests are drawn through one queue, and only the policy (`queues=separate`) keeps them apart. */
-function separatesQueuesByPolicy({ design, routes, steps, edition }: Blueprint): boolean {
-  if (!isInForce(CHALLENGES_DECIDE, edition) || design.policy?.values["queues"] !== "separate")
-    return false;
+function separatesQueuesByPolicy({ design, routes, steps }: Blueprint): boolean {
+  if (design.policy?.values["queues"] !== "separate") return false;
   if (steps.some(({ attributes }) => attributes.queues === "separate")) return false;
   return routes.some((a) => routes.some((b) => a !== b && shareQueue([a.steps, b.steps])));
 }

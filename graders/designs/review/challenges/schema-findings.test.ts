@@ -24,19 +24,9 @@ test("a missing table breaks the challenge that names its data", () => {
   expect(design!.challenges.find(({ id }) => id === "ledger")?.state).toBe("failed");
 });
 
-test.for([
-  [4, "passed"],
-  [5, "needs-answer"],
-] as const)(
-  "in edition %i, an API that may take the rooms left leaves hotelUpdate as %s",
-  ([edition, state]) => {
-    const edits: [string, string][] = [["night, allotted, price}", "night, roomsLeft, price}"]];
-    const { design, reached } = gradeEdited(
-      "hotel-booking",
-      { edits },
-      { edition, skipsIncidents: true },
-    );
-    expect(reached).toBe(false);
-    expect(design!.challenges.find(({ id }) => id === "hotelUpdate")?.state).toBe(state);
-  },
-);
+test("an API that may take the rooms left leaves hotelUpdate without an answer", () => {
+  const edits: [string, string][] = [["night, allotted, price}", "night, roomsLeft, price}"]];
+  const { design, reached } = gradeEdited("hotel-booking", { edits }, { skipsIncidents: true });
+  expect(reached).toBe(false);
+  expect(design!.challenges.find(({ id }) => id === "hotelUpdate")?.state).toBe("needs-answer");
+});

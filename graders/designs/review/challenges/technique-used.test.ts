@@ -4,7 +4,7 @@ import { calculateSheet } from "../verdict/calculate-sheet.ts";
 import { techniqueUsed } from "./technique-used.ts";
 
 function namesIn(slug: string, edits: [string, string][] = []) {
-  const { subject, sheet } = editedSheet(slug, { edits }, 4);
+  const { subject, sheet } = editedSheet(slug, { edits });
   const calculation = calculateSheet(subject, sheet);
   return Object.fromEntries(
     subject.task.challenges!.map((it) => [it.id, techniqueUsed(calculation, it)?.name]),

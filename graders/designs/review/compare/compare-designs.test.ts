@@ -1,7 +1,5 @@
 import { readFileSync, readdirSync } from "node:fs";
 import { describe, expect, test } from "vitest";
-import { formatOf } from "../../../worksheets/format-of.ts";
-import { atVersion } from "../../../worksheets/worksheet-versions.ts";
 import { PACKAGE_ROOT } from "../../../files/package-root.ts";
 import { SAMPLED_SYSTEMS } from "../../../fixtures/sampled-systems.ts";
 import { scaffoldSystem } from "../../../fixtures/scaffold-system.ts";
@@ -17,18 +15,13 @@ import { subjectFor } from "../verdict/subject-for.ts";
 import { compareDesigns } from "./compare-designs.ts";
 import type { Comparison } from "./comparison.ts";
 
-function setUp(
-  system: System,
-  set: Record<string, string> = {},
-  edition = system.design!.edition!,
-) {
+function setUp(system: System, set: Record<string, string> = {}) {
   const task = system.design!;
-  const format = formatOf(task);
-  const { slug, version } = system;
-  const front = { format: format.number, system: slug, version, edition, set };
+  const { slug } = system;
+  const front = { format: 3, system: slug, set };
   const rows: Worksheet["rows"] = new Map();
   const { values } = readAssumptions(system, { front, rows });
-  const subject = subjectFor(system, task, values, format, edition);
+  const subject = subjectFor(system, task, values);
   const text = ourSheetLike(subject, front, rows);
   const ours = parseWorksheet(text);
   return { subject, text, ours, compare: (it: Worksheet) => compareDesigns(subject, [it, ours]) };
@@ -151,16 +144,6 @@ describe("what was not judged is not compared", () => {
     },
   );
 
-  test("a size that kata chose proves nothing in edition 3", () => {
-    const { text, compare } = setUp(NOTES, {}, 3);
-    const unsized = compare(
-      parseWorksheet(text.replace(row("Notes DB"), "| Notes DB | sql | | | | userID |")),
-    );
-    expect(outcomes(unsized, "peak")).toEqual(["unsized", "survives"]);
-    expect(outcomes(unsized, "crash")).toEqual(["survives", "survives"]);
-    expect(unsized.cost).toBeUndefined();
-  });
-
   test("an open question is neither right nor wrong", () => {
     const open = edited(["lostIndex: b", ""], [" [key=caller]", ""], [" unique", ""]);
     expect(outcomes(open, "question.lostIndex")).toEqual(["unanswered", "survives"]);
@@ -192,18 +175,12 @@ describe("our systems", () => {
 
   const twitter = findSystems(PACKAGE_ROOT).get("twitter")!;
 
-  test("an older version has an answer of its own", () => {
-    const { ours, compare } = setUp(atVersion(loadSystem(PACKAGE_ROOT, "twitter"), 4));
-    expect(ours.front?.version).toBe(4);
-    expect(differencesIn(compare(ours))).toEqual([]);
-  });
-
   test("each wrong design of Twitter differs in the check that it fails", () => {
-    const { subject, ours, compare } = setUp(loadSystem(PACKAGE_ROOT, "twitter"), {}, 3);
+    const { subject, ours, compare } = setUp(loadSystem(PACKAGE_ROOT, "twitter"), {});
     const folder = `${folderOf(twitter)}/wrong-designs`;
     for (const name of readdirSync(folder)) {
       const text = readFileSync(`${folder}/${name}`, "utf8");
-      const wrong = withChanges(unsizedAnswer(ours, subject.task), text, subject.format);
+      const wrong = withChanges(unsizedAnswer(ours, subject.task), text);
       const { checks, requests, cost } = compare(withSizes(subject, wrong));
       const failed = [
         ...checks.flatMap(({ results }) => results[0].faults),

@@ -17,7 +17,7 @@ const NOT_FOUND: ReadonlySet<Finding["rule"]> = new Set([
   "ask-unshown-field",
 ]);
 
-/** Judges two designs under the same assumptions, version and edition, and compares them. Pure. */
+/** Judges two designs under the same assumptions, and compares them. Pure. */
 export function compareDesigns(subject: Subject, sheets: Pair<Worksheet>): Comparison {
   const designs = mapPair(sheets, (sheet) => judgedDesign(subject, sheet));
   const gaps = mapPair(designs, (design) => design.gaps);

@@ -31,7 +31,7 @@ export function judgedDesign(subject: Subject, sheet: Worksheet): JudgedDesign {
     ? verdict.checks.flatMap(({ id, label, faults: own }) =>
         own.filter((it) => !isAsked(it)).map((it) => ({ ...it, check: id, label })),
       )
-    : findingsOf(verdict, calculation, subject.format);
+    : findingsOf(verdict, calculation);
   const askedFor = checkSizes(calculation).faults.flatMap(({ box }) => box ?? []);
   return {
     calculation,
@@ -44,7 +44,7 @@ export function judgedDesign(subject: Subject, sheet: Worksheet): JudgedDesign {
       unfinished: Object.keys(blueprint.task.requests).filter((id) => !isFinished(id)),
       hasCore: verdict.isComputed && checkUndrawn(blueprint).length === 0,
       isWhole: verdict.isComputed && blueprint.sketched.length === 0,
-      unsized: [...new Set([...askedFor, ...verdict.sizedByKata])],
+      unsized: askedFor,
     },
     weaknesses: findings.filter(({ isQuestion }) => isQuestion !== true),
   };

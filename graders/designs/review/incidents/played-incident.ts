@@ -33,9 +33,8 @@ export type EventOption = "box" | "seconds" | "times";
 
 /** Why an incident cannot be simulated. No reason reveals a size that the user has to work out. */
 export type Obstacle =
-  | { readonly kind: "oneDiagram" | "unfinished" }
+  | { readonly kind: "unfinished" }
   | { readonly kind: "unreadable"; readonly problem: DesignNote }
-  | { readonly kind: "needsSize"; readonly box: string }
   | { readonly kind: "overloaded"; readonly box: string | undefined }
   /** `events` are the names that can be played on this design. */
   | { readonly kind: "needsEvent"; readonly events: readonly string[] }

@@ -2,8 +2,8 @@ import { expect, test } from "vitest";
 import { gradeEdited } from "../../../fixtures/design-sheet.ts";
 import type { WorksheetReport } from "./worksheet-report.ts";
 
-function grade(slug: string, from: string, to: string, edition = 5): WorksheetReport {
-  return gradeEdited(slug, { edits: [[from, to]] }, { edition, skipsIncidents: true });
+function grade(slug: string, from: string, to: string): WorksheetReport {
+  return gradeEdited(slug, { edits: [[from, to]] }, { skipsIncidents: true });
 }
 
 const NEARBY = "- GET /v1/cabs?lat=&lon=&limit= -> 200 {cabs, eta}\n";
@@ -19,11 +19,9 @@ test.for([
   ],
   ["a column", "twitter", "userID, content, mediaURL, type,", "userID,", "dataModel"],
 ] as const)("without %s, a design passes with fewer points", ([, slug, from, to, part]) => {
-  for (const edition of [3, 5]) {
-    const report = grade(slug, from, to, edition);
-    expect(report.design!.missedGates).toEqual([]);
-    expect(report[part].points).toBeLessThan(10);
-  }
+  const report = grade(slug, from, to);
+  expect(report.design!.missedGates).toEqual([]);
+  expect(report[part].points).toBeLessThan(10);
 });
 
 test.for([

@@ -5,22 +5,18 @@ import { type DataModelVerdict, withoutMissingColumn } from "../../rules/tables/
 import type { Worksheet } from "../../sheet/document/parse-worksheet.ts";
 import { isDrawn } from "../../sheet/document/read-design-parts.ts";
 import { coreOf } from "../../task/core-parts.ts";
-import type { DesignTask } from "../../task/design-parts.ts";
 import { purposeOf } from "../../text/field-purpose.ts";
 import { calculateSheet } from "../verdict/calculate-sheet.ts";
 import type { DesignVerdict } from "../verdict/design-verdict.ts";
 import { judgeDesign } from "../verdict/judge-design.ts";
-import type { SheetFormat } from "../verdict/sheet-format.ts";
-import { subjectFor } from "../verdict/subject-for.ts";
 import { challengeExpectations, withUnknownRulings } from "./challenge-rulings.ts";
 import { claimedPoints, type Expectation, expectationsOf, withRulings } from "./expectations.ts";
 import { withLookups } from "./lookup-points.ts";
-import { type Mark, pointsNeeded, type ScoredPart, toTenth } from "./mark.ts";
+import { type Mark, pointsNeeded, type Part, toTenth } from "./mark.ts";
 import { PASS_MARK_PERCENT } from "./pass-mark.ts";
-import { WAIVES_SKIPPED_ESTIMATES } from "../../task/editions/behavior-changes.ts";
-import { isInForce } from "../../task/editions/editions.ts";
 import type { Ruling } from "./rulings.ts";
-import type { JudgeRequest, Judgment, ReadParts } from "./worksheet-report.ts";
+import type { Judgment, ReadParts } from "./worksheet-report.ts";
+import type { Subject } from "../verdict/subject.ts";
 
 /** The points for all optional requests together, out of the design's 60. */
 const OTHER_REQUEST_POINTS = 10;
@@ -28,27 +24,20 @@ const OTHER_REQUEST_POINTS = 10;
 const POINTS = { estimates: 20, dataModel: 10, api: 10, diagram: 60 } as const;
 const READ_PARTS = ["estimates", "dataModel", "api"] as const;
 
-/** Empty values for the report's fields about old-format diagrams, which `--json` must keep. */
-const NO_DIAGRAM = {
-  points: { roles: 0, flows: 0, async: 0, forbidden: 0, singlePoints: 0 },
-  flows: [],
-  boxes: [],
-  missingRoles: [],
-  forbidden: [],
-  exempt: [],
-  unknown: [],
-};
-
-interface Request extends JudgeRequest {
-  readonly task: DesignTask;
-  readonly format: SheetFormat;
+interface Request {
+  readonly threshold: number;
+  readonly rulings: readonly Ruling[];
+  readonly skipsIncidents?: boolean | undefined;
 }
 
-/** Grades a worksheet with a design. A pass needs every required check, and half the points of each other part. */
-export function gradeDesign(sheet: Worksheet, alone: ReadParts, request: Request): Judgment {
-  const { system, task, format, edition, assumptions, threshold, rulings, skipsIncidents } =
-    request;
-  const subject = subjectFor(system, task, assumptions, format, edition);
+/** Grades a worksheet's design, and adds up all parts. A pass needs every required check, and half the points of each other part. */
+export function gradeDesign(
+  subject: Subject,
+  sheet: Worksheet,
+  alone: ReadParts,
+  request: Request,
+): Judgment {
+  const { threshold, rulings, skipsIncidents } = request;
   const design = judgeDesign(subject, sheet, { skipsIncidents });
   const { blueprint } = calculateSheet(subject, sheet);
   const tables = withAcceptedKeys(alone.dataModel, design, blueprint);
@@ -74,10 +63,7 @@ export function gradeDesign(sheet: Worksheet, alone: ReadParts, request: Request
   const { areEstimatesSkipped = false, repairsByKata = 0 } = sheet.front ?? {};
   const required = READ_PARTS.filter((part) => part !== "estimates" || !areEstimatesSkipped);
   // When checking the pass mark, count skipped estimates as exactly at that mark. Not for a raised threshold.
-  const isWaived =
-    areEstimatesSkipped &&
-    threshold <= PASS_MARK_PERCENT &&
-    isInForce(WAIVES_SKIPPED_ESTIMATES, blueprint.edition);
+  const isWaived = areEstimatesSkipped && threshold <= PASS_MARK_PERCENT;
   const waivedPoints = isWaived ? pointsNeeded(threshold, POINTS.estimates) : 0;
   const mark = markOf(
     required,
@@ -121,11 +107,8 @@ export function gradeDesign(sheet: Worksheet, alone: ReadParts, request: Request
       ...score(designPoints * design.credit, POINTS.diagram),
       line: sheet.design?.boxes[0]?.line ?? null,
       isDrawn: sheet.design !== undefined && isDrawn(sheet.design),
-      verdict: NO_DIAGRAM,
-      unreadable: design.problems,
     },
     design: withUnknownRulings(design, sheet, rulings),
-    hints: null,
     mark,
     areEstimatesSkipped,
     repairsByKata,
@@ -134,7 +117,7 @@ export function gradeDesign(sheet: Worksheet, alone: ReadParts, request: Request
   };
 }
 
-function rescaled({ points, of }: Score, part: ScoredPart): Score {
+function rescaled({ points, of }: Score, part: Part): Score {
   return score((POINTS[part] * points) / of, POINTS[part]);
 }
 

@@ -1,6 +1,5 @@
 import { format } from "prettier";
 import { describe, expect, test } from "vitest";
-import { keywordSystem } from "../../../compat/frozen-systems.ts";
 import { gradeWorksheet } from "../../../worksheets/grade-worksheet.ts";
 import { renderMarkdown } from "../../../worksheets/render-markdown.ts";
 import { PACKAGE_ROOT } from "../../../files/package-root.ts";
@@ -9,7 +8,7 @@ import type { Audience } from "../../render/render-sheet.ts";
 import { parseWorksheet } from "../../sheet/document/parse-worksheet.ts";
 import type { System } from "../../task/system.ts";
 import { createVariant } from "../../task/variant.ts";
-import type { GradeOptions } from "./grade-sheet.ts";
+import type { GradeOptions } from "./grade-options.ts";
 import type { WorksheetReport } from "./worksheet-report.ts";
 
 // A sample is enough: `kata worksheet verify` grades the answer and the blank worksheet of every problem.
@@ -23,7 +22,7 @@ function render(system: System, audience: Audience, overrides = {}): string {
 }
 
 function grade(system: System, text: string, options: Partial<GradeOptions> = {}): WorksheetReport {
-  return gradeWorksheet(system, parseWorksheet(text), { hints: true, threshold: 60, ...options });
+  return gradeWorksheet(system, parseWorksheet(text), { threshold: 60, ...options });
 }
 
 /** The parts of a report that must not depend on the file's layout. */
@@ -41,8 +40,6 @@ describe.each(SYSTEMS)("%s", (_, system) => {
   test("the model answer gets every point", () => {
     const report = grade(system, answers);
     expect(report.total).toEqual({ points: 100, of: 100 });
-    expect(report.computed).toEqual({ points: 80, of: 80 });
-    expect(report.matched).toEqual({ points: 20, of: 20 });
     expect(report.reached).toBe(true);
     expect(report.problems).toEqual([]);
   });
@@ -54,7 +51,7 @@ describe.each(SYSTEMS)("%s", (_, system) => {
 
   test("a blank sheet gets nothing", () => {
     const report = grade(system, render(system, "candidate"));
-    expect([report.computed.points, report.matched.points, report.total.points]).toEqual([0, 0, 0]);
+    expect(report.total.points).toBe(0);
     expect(report.problems).toEqual([]);
     expect(report.reached).toBe(false);
     expect(report.parsed.rows.filled + report.parsed.slots.filled).toBe(0);
@@ -77,11 +74,9 @@ describe.each(SYSTEMS)("%s", (_, system) => {
   });
 });
 
-// One worksheet per format is enough: prettier is slow, and all come from the same templates.
-describe.each([
-  ["a design", loadSystem(PACKAGE_ROOT, "twitter")],
-  ["one diagram", keywordSystem("llm-inference")!],
-])("a sheet with %s, laid out differently", (_, system) => {
+// One worksheet is enough: prettier is slow, and all come from the same templates.
+describe("a sheet that is laid out differently", () => {
+  const system = loadSystem(PACKAGE_ROOT, "twitter");
   const answers = render(system, "answers");
 
   test.each([

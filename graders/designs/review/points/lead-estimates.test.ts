@@ -30,7 +30,7 @@ const render = (audience: Audience, of = system) =>
     katas: [],
   });
 const grade = (text: string, by = system) =>
-  gradeWorksheet(by, parseWorksheet(text), { hints: false, threshold: 60 });
+  gradeWorksheet(by, parseWorksheet(text), { threshold: 60 });
 const gradeAnswers = (answers: Record<string, string>) =>
   grade(
     withSpokenAnswers(

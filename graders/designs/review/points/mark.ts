@@ -1,12 +1,9 @@
 import type { Score } from "../../quantity/score.ts";
 
-export const SCORED_PARTS = ["estimates", "dataModel", "api", "diagram"] as const;
-export type ScoredPart = (typeof SCORED_PARTS)[number];
-export const PROSE_PARTS = ["requirements", "decisions", "bottlenecks"] as const;
-export type Part = ScoredPart | (typeof PROSE_PARTS)[number];
+export type Part = "estimates" | "dataModel" | "api" | "diagram";
 
 export interface Mark extends Score {
-  /** Parts too incomplete for a pass. In a worksheet with a design, that means under half of the part's points. */
+  /** Parts too incomplete for a pass: those with under half of the part's points. */
   readonly emptyParts: readonly Part[];
   readonly reached: boolean;
 }

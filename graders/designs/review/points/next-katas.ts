@@ -27,37 +27,28 @@ export function nextKatas(
     .filter(({ sharedWords }) => sharedWords > 0)
     .toSorted((a, b) => b.sharedWords - a.sharedWords);
   // If the design has findings but no kata's description matches them, recommend any related katas.
-  const hasFindings = parts.design?.checks.some(({ faults }) =>
-    faults.some((it) => !it.isQuestion),
-  );
+  const hasFindings = parts.design.checks.some(({ faults }) => faults.some((it) => !it.isQuestion));
   const chosen =
-    scored.length === 0 && hasFindings === true
-      ? katas.filter(({ slug }) => isReady(slug))
-      : scored;
+    scored.length === 0 && hasFindings ? katas.filter(({ slug }) => isReady(slug)) : scored;
   return chosen.slice(0, MAX_KATAS).map(({ slug }) => slug);
 }
 
 function lostTexts(
   { entities, operations }: System,
-  { estimates, diagram, api, dataModel, design, hints: coverage }: Parts,
+  { estimates, api, dataModel, design }: Parts,
 ): string[] {
   const isScored = (parts: readonly { id: string; required: boolean }[], id: string): boolean =>
     parts.some((it) => it.id === id && it.required);
-  const hits = [...(coverage?.requirements.hits ?? []), ...(coverage?.reasoning.hits ?? [])];
   return [
-    ...(design?.checks ?? []).flatMap(({ label, faults }) =>
+    ...design.checks.flatMap(({ label, faults }) =>
       faults.length === 0 ? [] : [label, ...faults.flatMap((it) => [it.rule, ...stringParams(it)])],
     ),
     ...estimates.rows.filter(({ credit }) => credit < 1).map(({ label }) => label),
-    ...diagram.verdict.flows.filter(({ path }) => path === undefined).map(({ label }) => label),
-    ...diagram.verdict.missingRoles,
-    ...diagram.verdict.flows.flatMap(({ singlePoints }) => singlePoints.map(({ label }) => label)),
     ...api.operations.flatMap(({ id, credit, label, lacking }) =>
       credit < 1 && isScored(operations, id) ? [label, ...lacking] : [],
     ),
     ...dataModel.entities
       .filter(({ id, line }) => line === undefined && isScored(entities, id))
       .map(({ id }) => id),
-    ...hits.filter(({ credit }) => credit < 1).map(({ say }) => say),
   ];
 }

@@ -1,5 +1,4 @@
 import { gradeWorksheet } from "../../../worksheets/grade-worksheet.ts";
-import { judgeMark } from "../../../compat/format-1/judge-mark.ts";
 import { PACKAGE_ROOT } from "../../../files/package-root.ts";
 import { loadSystem } from "../../authoring/open/load-system.ts";
 import { decodeWorksheet } from "../../sheet/document/decode-worksheet.ts";
@@ -12,11 +11,10 @@ const twitter = loadSystem(PACKAGE_ROOT, "twitter");
 const SHEET = readFileSync(join(PACKAGE_ROOT, "graders/fixtures/keyword-worksheet.md"), "utf8");
 const FENCE = /^```(\w+)\n([^`]*)```$/gm;
 
-const grade = (text: string) =>
-  gradeWorksheet(twitter, parseWorksheet(text), { hints: true, threshold: 60 });
+const grade = (text: string) => gradeWorksheet(twitter, parseWorksheet(text), { threshold: 60 });
 const points = (text: string) => {
-  const { estimates, diagram, api, dataModel, hints } = grade(text);
-  return [estimates, diagram, api, dataModel, hints].map((part) => part?.points);
+  const { estimates, api, dataModel } = grade(text);
+  return [estimates, api, dataModel].map((part) => part.points);
 };
 const rules = (text: string) => {
   const { problems, remarks } = grade(text);
@@ -51,9 +49,7 @@ describe("a sheet keeps all its points with", () => {
 
   test.each<[string, Uint8Array]>([
     ["UTF-16", Buffer.from(`\uFEFF${SHEET}`, "utf16le")],
-    ["UTF-16 without a BOM", Buffer.from(SHEET, "utf16le")],
     ["big-endian UTF-16", Buffer.from(`\uFEFF${SHEET}`, "utf16le").swap16()],
-    ["Windows-1252", Buffer.from(SHEET.replace("| 100M ", "| 1B × 10% "), "latin1")],
   ])("%s", (_, bytes) => {
     expect(points(decodeWorksheet(bytes))).toEqual(points(SHEET));
   });
@@ -76,39 +72,6 @@ test.each([
 
 test('an edit in the "given" column is used and reported', () => {
   const edited = SHEET.replace(/(`dau`.*?)200M/, "$1 10M");
-  expect(grade(edited).estimates.rows[0]).toMatchObject({ id: "tweetsPerDay", expected: 10e6 * 5 });
+  expect(grade(edited).practice?.[0]).toMatchObject({ id: "tweetsPerDay", expected: 10e6 * 5 });
   expect(rules(edited)).toContain("assumption-edited");
-});
-
-describe("the pass mark", () => {
-  const part = (earned: number, of: number) => ({ points: earned, of });
-
-  test("is reached by points that round to it", () => {
-    const mark = (estimates: number) =>
-      judgeMark(
-        parseWorksheet(SHEET),
-        {
-          estimates: part(estimates, 35),
-          diagram: part(10, 20),
-          api: part(10, 15),
-          dataModel: part(10, 15),
-        },
-        60,
-      );
-    expect(mark(20.96).reached).toBe(true);
-    expect(mark(20.94).reached).toBe(false);
-  });
-
-  test.each(["requirements", "dataModel", "api", "diagram", "decisions", "bottlenecks"])(
-    "needs something in %s",
-    (slot) => {
-      const text = SHEET.replace(
-        new RegExp(`(slot: ${slot} -->\\s+\`\`\`\\w+\\n)[^\`]*`),
-        "$1TODO\n",
-      );
-      const { computed, matched, emptyParts, reached } = grade(text);
-      expect(computed.points + matched.points).toBeGreaterThan(51);
-      expect({ emptyParts, reached }).toEqual({ emptyParts: [slot], reached: false });
-    },
-  );
 });

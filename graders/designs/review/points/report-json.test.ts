@@ -5,26 +5,28 @@ import { PACKAGE_ROOT } from "../../../files/package-root.ts";
 import { loadSystem } from "../../authoring/open/load-system.ts";
 import { parseWorksheet } from "../../sheet/document/parse-worksheet.ts";
 import { withTexts } from "../wording/with-texts.ts";
+import { migrateSheet } from "../../../worksheets/migrate-sheet.ts";
 
-test("problems, remarks, slips and notes keep their strings in JSON, beside their rules", () => {
+test("problems, remarks and an estimate's diagnostics have their text in JSON, beside their rules", () => {
   const sheet = readFileSync(`${PACKAGE_ROOT}/graders/fixtures/keyword-worksheet.md`, "utf8")
     .replace(/^\| `tweetRps`.*/m, "| `tweetRps` | Tweets | per second | 115,741/s | |")
     .replace("## Diagram", "GET /likes\n\n<!-- slot: nope -->\n\n## Diagram");
-  const options = { hints: false, threshold: 60 };
+  const options = { threshold: 60 };
   const report = gradeWorksheet(
     loadSystem(PACKAGE_ROOT, "twitter"),
-    parseWorksheet(sheet),
+    parseWorksheet(migrateSheet(sheet)),
     options,
   );
   const json = JSON.parse(JSON.stringify(report, withTexts));
   const sentence = expect.stringMatching(/^[A-Z].*\.$/);
-  expect(json.problems).toMatchObject([{ rule: "slot-unknown", message: sentence }]);
+  expect(json.problems).toContainEqual(
+    expect.objectContaining({ rule: "slot-unknown", text: sentence }),
+  );
   expect(json.remarks).toContainEqual(
     expect.objectContaining({ rule: "slot-has-notes", text: sentence }),
   );
   expect(json.estimates.rows.find(({ id }: { id: string }) => id === "tweetRps")).toMatchObject({
     slip: { rule: "slip-decimal-place", text: sentence },
-    diagnostics: [{ rule: "estimate-too-precise" }],
-    notes: [sentence],
+    diagnostics: [{ rule: "estimate-too-precise", text: sentence }],
   });
 });

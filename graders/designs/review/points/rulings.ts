@@ -30,7 +30,7 @@ export function linesFor({ rows, slots, design }: Worksheet, id: string): Number
     const text = [row?.answer, row?.how].filter(Boolean).join(" | ");
     return row === undefined || text === "" ? [] : [{ line: row.line, text }];
   }
-  const slotId = SLOT_IDS.find((it) => it === (part === "flows" ? "diagram" : part));
+  const slotId = SLOT_IDS.find((it) => it === part);
   const slot = slotId === undefined ? undefined : slots.get(slotId);
   let lines = numberLines(slot?.body ?? "", slot?.line ?? 1);
   if (design && part === "design") lines = designLines(design);

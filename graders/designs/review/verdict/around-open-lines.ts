@@ -1,6 +1,5 @@
 import type { Check, Finding } from "../../rules/check.ts";
 import type { Worksheet } from "../../sheet/document/parse-worksheet.ts";
-import { TYPED } from "../../sheet/edit/dialect.ts";
 import type { ChallengeVerdict } from "../challenges/challenge-verdict.ts";
 import type { DesignVerdict } from "./design-verdict.ts";
 import { type JudgeOptions, missedGatesOf } from "./judge-reading.ts";
@@ -23,7 +22,7 @@ export function judgeAroundOpenLines(
   judge: (sheet: Worksheet) => DesignVerdict,
 ): DesignVerdict {
   const open = openLinesIn(subject, sheet);
-  if (open.length === 0 || subject.format.dialect !== TYPED) return verdict;
+  if (open.length === 0) return verdict;
   const outcomes =
     outcomesByReadings(subject, sheet, judge) ?? outcomesByScope(subject, sheet, judge);
   const isRuled = (id = ""): boolean => overruled?.has(`challenge.${id}`) === true;

@@ -7,11 +7,9 @@ import { judge, SHEET } from "../../../fixtures/whole-shortener.ts";
 import { withIncident } from "../../../fixtures/with-incident.ts";
 import { gradeWorksheet } from "../../../worksheets/grade-worksheet.ts";
 import { withEdits } from "../../design/open-question.ts";
-import { ask } from "../../rules/ask.ts";
 import { parseDesignFile, parseWorksheet } from "../../sheet/document/parse-worksheet.ts";
 import { StepCondition } from "../../task/condition.ts";
 import { replaysOf } from "../advice/replays.ts";
-import { CANDIDATES } from "../assume/candidates.ts";
 import { withTexts } from "../wording/with-texts.ts";
 import { calculateSheet } from "./calculate-sheet.ts";
 
@@ -55,15 +53,13 @@ test.for<[string, string, Toy]>([
   expect(questions.filter(({ rule }) => rule === "ask-attribute")).toEqual([]);
 });
 
-test("the calculation has the assumed values, except in a mock interview before edition 4", () => {
-  const spreadIn = (text: string, edition = 4): string | undefined => {
+test("the calculation has the assumed values", () => {
+  const spreadIn = (text: string): string | undefined => {
     const sheet = parseWorksheet(text.replace(" [spread=dns]", ""));
-    return calculateSheet(defaultSubject(SHORTENER, SHORTENER.design, edition), sheet).blueprint
-      .steps[0]?.attributes.spread;
+    return calculateSheet(defaultSubject(SHORTENER), sheet).blueprint.steps[0]?.attributes.spread;
   };
   expect(spreadIn(SHEET)).toBe("dns");
   expect(spreadIn(shortenerSheet())).toBe("dns");
-  expect(spreadIn(shortenerSheet(), 3)).toBeUndefined();
 });
 
 test("an ID that must be short is asked for", () => {
@@ -72,12 +68,11 @@ test("an ID that must be short is asked for", () => {
   expect(assumptions.filter(({ attribute }) => attribute === "id")).toEqual([]);
 });
 
-test("a blocking question without choices is listed only from edition 4", () => {
-  const [released, draft] = [3, 4].map((edition) =>
-    judgeToy({ edition, put: "" }).questions.filter(({ choices }) => choices.length === 0),
-  );
-  expect(released).toEqual([]);
-  expect(draft).toMatchObject([{ rule: "no-steps", kind: "open" }]);
+test("a blocking question without choices is listed", () => {
+  const { questions } = judgeToy({ put: "" });
+  expect(questions.filter(({ choices }) => choices.length === 0)).toMatchObject([
+    { rule: "no-steps", kind: "open" },
+  ]);
 });
 
 test("a policy is not asked for if the plain policy passes", () => {
@@ -111,14 +106,14 @@ test.for([
   "the only partition key is assumed unless it breaks: $hotShare",
   ({ hotShare, assumed, isAsked }) => {
     const rows = { total: "200 * TB", shardKeys: { userID: { hotShare } } };
-    const { assumptions, questions } = judgeToy({ edition: 4, box: "DB | sql", rows });
+    const { assumptions, questions } = judgeToy({ box: "DB | sql", rows });
     expect(assumptions.map(({ value }) => value)).toEqual(assumed);
     expect(questions.some(({ rule }) => rule === "ask-partition-keys")).toBe(isAsked);
   },
 );
 
 test("a guard that either of two writes could have breaks when both are plain", () => {
-  const options = { edition: 4, skipsIncidents: true };
+  const options = { skipsIncidents: true };
   const { design } = gradeEdited("payments", { edits: [[" [guard=lock]", ""]] }, options);
   expect(design!.questions).toMatchObject([
     { assumes: { attribute: "guard", steps: [{}, {}], breaks: { rule: "known-flaw" } } },
@@ -128,7 +123,7 @@ test("a guard that either of two writes could have breaks when both are plain", 
 test("a question about a known flaw belongs to that flaw's challenge, even without a run", () => {
   const { subject } = editedSheet("online-judge", { edits: [] });
   const [stepName] = /write standings \[.*?\]/.exec(subject.task.answer)!;
-  const options = { edition: 4, skipsIncidents: true };
+  const options = { skipsIncidents: true };
   const { design } = gradeEdited(
     "online-judge",
     { edits: [[stepName, "write standings []"]] },
@@ -155,47 +150,29 @@ test("no incident fails on the assumption that a step has no fallback", () => {
   const { design } = gradeWorksheet(
     { ...system, design: { ...task, requests: { ...task.requests, check } } },
     parseWorksheet(answerText.replace(", timeout=3ms, fail=fallback", "")),
-    { hints: false, threshold: 60 },
+    { threshold: 60 },
   );
   const { faults } = design!.checks.find(({ id }) => id === "incident.test")!;
   expect(faults).toMatchObject([{ isQuestion: true, assumes: { attribute: "fail" } }]);
 });
 
-test.for([
-  ["status", ["pending"]],
-  ["title", []],
-] as const)("with a column %s, a read may be assumed to find %j", ([column, states]) => {
-  const text = SHEET.replace(/^(?:- )?\w+\(/gm, `$&${column}, `);
-  const subject = defaultSubject(SHORTENER, SHORTENER.design, 4);
-  const { blueprint } = calculateSheet(subject, parseWorksheet(text));
-  const route = blueprint.route("redirect")!;
-  const step = route.steps.findLast(({ verb }) => verb === "read")!;
-  const candidates = CANDIDATES["state"]!({ blueprint, route, step, question: ask(step, "state") });
-  expect(candidates.map(({ value }) => value)).toEqual(states);
-});
-
-test.for([
-  [4, "workerDies", "lost-update"],
-  [5, "twoDispatchers", "scenario-not-handled"],
-] as const)(
-  "in edition %i, a dispatcher's open guard is asked under %s",
-  ([edition, challenge, rule]) => {
-    const dataModel = `jobs(jobID pk, teamID, schedule, status, nextRunAt, idempotencyKey unique) index (nextRunAt)
+test("a dispatcher's open guard is asked under its own challenge", () => {
+  const [challenge, rule] = ["twoDispatchers", "scenario-not-handled"];
+  const dataModel = `jobs(jobID pk, teamID, schedule, status, nextRunAt, idempotencyKey unique) index (nextRunAt)
 runs(runID pk, jobID, scheduledAt, status) index (jobID, scheduledAt)`;
-    const dispatch = `loop every 10s
+  const dispatch = `loop every 10s
 Dispatcher->>Jobs DB: read jobs
 Dispatcher->>Jobs DB: insert runs with a UUID
 Dispatcher->>Run queue: send
 Dispatcher->>Jobs DB: update jobs
 end`;
-    const execute = `Run queue-)Worker: deliver and ack after processing
+  const execute = `Run queue-)Worker: deliver and ack after processing
 Worker->>Jobs DB: UPDATE runs SET status = 'running'
 Worker->>Worker: work handler
 Worker->>Jobs DB: UPDATE runs SET status = 'done'`;
-    const changes = { dataModel, requests: { dispatch, execute }, jobs: "" };
-    const { checks } = judgeChanged("job-scheduler", changes, edition);
-    expect(checks.find(({ id }) => id === "question.twoOwners")!.faults).toMatchObject([
-      { challenge, params: { at: { step: "write jobs" } }, assumes: { breaks: { rule } } },
-    ]);
-  },
-);
+  const changes = { dataModel, requests: { dispatch, execute }, jobs: "" };
+  const { checks } = judgeChanged("job-scheduler", changes);
+  expect(checks.find(({ id }) => id === "question.twoOwners")!.faults).toMatchObject([
+    { challenge, params: { at: { step: "write jobs" } }, assumes: { breaks: { rule } } },
+  ]);
+});

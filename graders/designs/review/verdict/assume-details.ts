@@ -1,8 +1,6 @@
 import type { Blueprint } from "../../calculate/blueprint.ts";
 import { type Attack, attackWith, isAt } from "../../design/assumption.ts";
 import type { Choice } from "../../design/choice.ts";
-import { QUESTION_SHOWS_OWN_FAILURE } from "../../task/editions/behavior-changes.ts";
-import { isInForce } from "../../task/editions/editions.ts";
 import type { RuleRun } from "./rule-run.ts";
 import { settled } from "./with-steps-settled.ts";
 import type { Candidate } from "../assume/candidates.ts";
@@ -46,8 +44,6 @@ export function assumeDetails(
   const accepted: Guess[] = [];
   const attacks = new Map<string, Attack[]>();
   const refuted = new Set<string>();
-  if (written.design.mayAssume !== true)
-    return { run: runOn(written), findings: [], accepted, attacks };
   const trialWith = (guesses: readonly Guess[]): Trial =>
     trialOf(runOn(written.assuming([...accepted, ...guesses])));
   const hasStall = Object.values(written.task.incidents ?? {}).some((it) => it.event === "stall");
@@ -64,8 +60,8 @@ export function assumeDetails(
     for (const [guess, objections] of blamed) {
       refuted.add(`${guess.key}=${guess.value}`);
       const retry = (wider: Guess): CheckedFinding[] =>
-        objectionsIn(trialWith([wider]), current, [wider], true).filter(
-          (it) => !isInForce(QUESTION_SHOWS_OWN_FAILURE, written.edition) || concerns(it, guess),
+        objectionsIn(trialWith([wider]), current, [wider], true).filter((it) =>
+          concerns(it, guess),
         );
       if (isPlain && guess.hidesBreak !== true)
         attacks.set(guess.key, attacksOf(guess, objections, retry));

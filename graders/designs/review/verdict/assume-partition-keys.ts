@@ -3,8 +3,6 @@ import { declaredKeys } from "../../rules/capacity/declared-keys.ts";
 import { choiceOf } from "../../rules/capacity/propose-keys.ts";
 import type { Finding } from "../../rules/check.ts";
 import type { Worksheet } from "../../sheet/document/parse-worksheet.ts";
-import { JUDGES_DECLARED_PARTITION_KEYS } from "../../task/editions/behavior-changes.ts";
-import { isInForce } from "../../task/editions/editions.ts";
 import type { AssumedDesign } from "./assume-details.ts";
 
 type Assume = (sheet: Worksheet) => AssumedDesign;
@@ -22,11 +20,7 @@ export function assumePartitionKeys(sheet: Worksheet, assume: Assume): AssumedDe
   if (keys.length === 0) return assumed;
   const declared = choiceOf(keys);
   const keyed = assumeOnlyKeys(withKeys(sheet, declared), assume);
-  // Newer editions always use the keys that the tables declare. Older ones use them only if that answers the
-  // question fully and adds no failure.
-  const isHarmless = keyQuestionIn(keyed) === undefined && !hasNewFailure(assumed, keyed);
-  const isTaken = isHarmless || isInForce(JUDGES_DECLARED_PARTITION_KEYS, blueprint.edition);
-  return isTaken ? { ...keyed, declaredKeys: declared } : assumed;
+  return { ...keyed, declaredKeys: declared };
 }
 
 /** If the partition key question has only one choice, assumes it, unless that adds a failure. */

@@ -1,7 +1,6 @@
 import type { Calculation } from "../../calculate/calculation.ts";
 import type { Worksheet } from "../../sheet/document/parse-worksheet.ts";
 import { assumeReading } from "./assume-reading.ts";
-import { chooseReading } from "./choose-reading.ts";
 import type { Subject } from "./subject.ts";
 
 /**
@@ -9,5 +8,5 @@ import type { Subject } from "./subject.ts";
  * runs the rules, whose questions show what to assume. The grade and the board then share the cached result.
  */
 export function calculateSheet(subject: Subject, sheet: Worksheet): Calculation {
-  return assumeReading(subject, chooseReading(subject, sheet, true).sheet).run.calculation;
+  return assumeReading(subject, sheet).run.calculation;
 }

@@ -1,7 +1,7 @@
 import type { Blueprint, Route } from "../../calculate/blueprint.ts";
 import { trafficOf } from "../../calculate/traffic.ts";
 import { type Step, isLocal } from "../../design/design.ts";
-import type { SheetFormat } from "./sheet-format.ts";
+import { remarksOn } from "./step-remarks.ts";
 
 /** A step in words, as kata has interpreted it. */
 export interface UnderstoodStep {
@@ -9,13 +9,9 @@ export interface UnderstoodStep {
   readonly text: string;
 }
 
-export function describeSteps(
-  format: SheetFormat,
-  blueprint: Blueprint,
-  route: Route,
-): UnderstoodStep[] {
+export function describeSteps(blueprint: Blueprint, route: Route): UnderstoodStep[] {
   return [...trafficOf(blueprint, route, {})].map(([step, traffic]) => {
-    const remarks = Object.values(format.remarksOn(blueprint, route, step, traffic)).filter(
+    const remarks = Object.values(remarksOn(blueprint, route, step, traffic)).filter(
       (it) => it !== false,
     );
     return {

@@ -1,7 +1,7 @@
 import type { Assumption } from "../../design/assumption.ts";
 import type { DesignNote } from "../../design/design.ts";
 import type { OpenQuestion } from "../../design/open-question.ts";
-import type { Check, Finding } from "../../rules/check.ts";
+import type { Check } from "../../rules/check.ts";
 import type { BoxKind } from "../../task/capacities.ts";
 import type { ChallengeVerdict } from "../challenges/challenge-verdict.ts";
 import type { UnderstoodStep } from "./describe-steps.ts";
@@ -37,17 +37,6 @@ export interface PathVerdict {
   readonly waitsFor?: readonly { readonly box: string; readonly ms: number }[];
 }
 
-/** A finding that is shown only as advice, with the ID and the label of its check. */
-export type AdvisedFinding = Finding & { readonly check: string; readonly label: string };
-
-/** Words that kata 0.7.0 ignored, and that are still ignored in this edition because they would lower the grade. */
-export interface UncountedWords {
-  readonly line: number;
-  readonly words: string;
-  /** The findings that the words would add. Empty if they would only cost points. */
-  readonly findings: readonly AdvisedFinding[];
-}
-
 /** The result of judging a design: its checks, open questions, loads and costs. */
 export interface DesignVerdict {
   readonly problems: readonly DesignNote[];
@@ -70,21 +59,14 @@ export interface DesignVerdict {
   readonly boxes: readonly BoxVerdict[];
   readonly challenges: readonly ChallengeVerdict[];
   readonly checks: readonly Check[];
-  /**
-   * The main components that kata sized for the author. Empty if the edition has a budget, since kata's sizes then
-   * count like the author's.
-   */
-  readonly sizedByKata: readonly string[];
   /** What kata did not or could not verify. */
   readonly notChecked: readonly Diagnostic[];
-  /** Words that were ignored to keep the grade, shown as advice. Absent if there are none. */
-  readonly uncountedWords?: readonly UncountedWords[];
   /** What an interviewer would ask about this design next. No answer changes the grade. */
   readonly followUps?: readonly FollowUp[];
   /** The first box to overload as traffic grows, and at what multiple of the peak. */
   readonly weakest?: { readonly box: string; readonly atPeakTimes: number };
   readonly dollarsPerMonth?: number;
-  /** What the machines cost and may cost, in dollars a month, if the edition has a budget. */
+  /** What the machines cost and may cost, in dollars a month. */
   readonly budget?: { readonly spentDollars: number; readonly limitDollars: number };
   /** The IDs of the checks that prevent a pass. */
   readonly missedGates: readonly string[];

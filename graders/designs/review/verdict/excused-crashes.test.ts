@@ -14,7 +14,3 @@ test.for<WriteCase>([
 ])("%s", ([, slug, edits, expected]) => {
   expect(writeFindings(slug, edits)).toEqual(expected);
 });
-
-test("the third edition does not require it", () => {
-  expect(writeFindings("uber", [APART], 3)).toEqual([]);
-});

@@ -6,11 +6,9 @@ import { crash } from "../../replay/crash.ts";
 import { requiredEffects } from "../../replay/requirements.ts";
 import { failureOf } from "../../replay/scenario.ts";
 import { ask } from "../../rules/ask.ts";
-import { type Check, type Finding, gate, since } from "../../rules/check.ts";
+import { type Check, type Finding, gate } from "../../rules/check.ts";
 import { reportedStep } from "../../rules/steps/reported-step.ts";
 import { isRepairTakenOnTrust } from "../../rules/writes/crashes.rule.ts";
-import { CRASH_REPLAYS_CAN_FAIL } from "../../task/editions/behavior-changes.ts";
-import { isInForce } from "../../task/editions/editions.ts";
 import { hasFact } from "../../task/products.ts";
 
 /**
@@ -18,14 +16,9 @@ import { hasFact } from "../../task/products.ts";
  * gives up, the check stays passed.
  */
 export function withExcusedCrashes(blueprint: Blueprint, check: Check): Check {
-  if (
-    check.id !== "crash" ||
-    check.faults.length > 0 ||
-    !isInForce(CRASH_REPLAYS_CAN_FAIL, blueprint.edition)
-  )
-    return check;
+  if (check.id !== "crash" || check.faults.length > 0) return check;
   const faults = blueprint.routes.flatMap((route) => excusedCrash(blueprint, route) ?? []);
-  return { ...check, faults: since(CRASH_REPLAYS_CAN_FAIL.sinceEdition, faults) };
+  return { ...check, faults };
 }
 
 function excusedCrash(blueprint: Blueprint, route: Route): Finding | undefined {

@@ -10,7 +10,7 @@ import { judgeDesign } from "./judge-design.ts";
 
 /** Gives the data other names, and answers truthfully what they hold as far as the choices allow. */
 function outcomeOf(slug: string, names: Record<string, string>, wrongDesign?: string) {
-  const { subject, sheet: ours } = editedSheet(slug, { wrongDesign, edits: [] }, 3);
+  const { subject, sheet: ours } = editedSheet(slug, { wrongDesign, edits: [] });
   let sheet = withOwnNames(ours, names);
   const asked: string[] = [];
   for (;;) {
@@ -27,7 +27,6 @@ function outcomeOf(slug: string, names: Record<string, string>, wrongDesign?: st
 }
 
 test.for([
-  ["ad-click-aggregation", { clicks: "click_events", impressions: "seen_clicks" }],
   ["proximity-service", { index: "geohashes" }],
   ["recommendations", { candidates: "embeddings", history: "watch_history" }],
 ] as const)("names that mislead kata do not fail our design for %s", ([slug, names]) => {
@@ -43,10 +42,10 @@ test.for(["positions", "assignments"])("a row named after an entity can hold the
   expect(ownNames?.all).toContainEqual(expect.objectContaining({ name: "drivers", data }));
 });
 
-test("a name that nothing fits does not hide a race", () => {
+test("a name that nothing fits does not let a design with a race pass", () => {
   expect(outcomeOf("proximity-service", { ratings: "avg_stars" }, "lost-rating")).toEqual({
-    asked: ["avg_stars"],
-    missedGates: ["race"],
+    asked: [],
+    missedGates: ["request.review"],
   });
 });
 

@@ -3,26 +3,30 @@ import { gradeEdited } from "../../../fixtures/design-sheet.ts";
 import { asks, fails, findingsIn } from "../../../fixtures/findings.ts";
 
 function judgeUber(...edits: [string, string][]) {
-  return gradeEdited("uber", { edits }, { skipsIncidents: true, edition: 3 }).design!;
+  return gradeEdited(
+    "uber",
+    { edits: [["| Maps provider", "| Vendor | external |\n| Maps provider"], ...edits] },
+    { skipsIncidents: true },
+  ).design!;
 }
 const MAPS = "Matcher->>Maps provider: call other []";
-const mapsCall = (step: string): [string, string] => [MAPS, `Matcher->>Maps provider: ${step}`];
+const mapsCall = (step: string): [string, string] => [MAPS, `Matcher->>Vendor: ${step}`];
 
 test("asks once which box is the provider, and writes the answer into every call", () => {
   const verdict = judgeUber(mapsCall("call [key=none]"), mapsCall("call []"));
   expect(findingsIn(verdict, "retry")).toMatchObject([asks("ask-provider")]);
   expect(verdict.questions).toHaveLength(1);
-  expect(verdict.challenges.find(({ id }) => id === "retry")!.state).toBe("needs-answer");
+  expect(verdict.challenges.map(({ state }) => state)).toContain("needs-answer");
   const { edits } = verdict.questions[0]!.choices.find((it) => it.answer === "Payment provider")!;
   expect(edits.map(({ text }) => />>(.*\])/.exec(text)![1])).toEqual([
-    "Maps provider: call other [key=none]",
+    "Vendor: call other [key=none]",
     "Payment provider: call provider [key=row]",
-    "Maps provider: call other []",
+    "Vendor: call other []",
   ]);
 });
 
 test("a latency that rests on the guess is no failure", () => {
-  const slow = "Trip service->>Maps provider: call [key=query]\n";
+  const slow = "Trip service->>Vendor: call [key=query]\n";
   const write = "Trip service->>Trips DB: write trips [key=caller]";
   const { checks } = judgeUber([write, slow + write]);
   const rules = checks.flatMap(({ faults }) => faults.map(({ rule }) => rule));

@@ -11,12 +11,12 @@ import { inOwnWords } from "./in-own-words.ts";
 import { messageOf, statementOf } from "../wording/word.ts";
 
 function review(names: Record<string, string>, edited: Parameters<typeof editedSheet>[1]) {
-  const { subject, sheet: ours } = editedSheet("uber", edited, 3);
+  const { subject, sheet: ours } = editedSheet("uber", edited);
   const sheet = withOwnNames(ours, names);
-  const options = { hints: false, threshold: 60, skipsIncidents: true, edition: 3 };
+  const options = { threshold: 60, skipsIncidents: true };
   const report = gradeWorksheet(subject.system, sheet, options);
   const calculation = calculateSheet(subject, sheet);
-  const findings = findingsOf(report.design!, calculation, subject.format);
+  const findings = findingsOf(report.design!, calculation);
   const items = agendaOf(subject, report, calculation, findings).flatMap((entry) => entry.items);
   const open = items.filter(({ kind }) => kind !== "failure");
   return { ...calculation, report, open, failures: items.flatMap((it) => it.failure ?? []) };
@@ -46,9 +46,14 @@ test("no message shows the ID of a request, or a label as code", () => {
 });
 
 test("the steps that a question offers have the user's names", () => {
-  const { open } = review({ trips: "rides", assignments: "rides" }, { edits: [] });
+  const claim = "Matcher->>Trips DB: write assignments [guard=state]";
+  const edits: [string, string][] = [
+    ["Matcher->>Trips DB: write assignments [guard=state, column=status] the next driver", ""],
+    [claim, `${claim}\n${claim}`],
+  ];
+  const { open } = review({ assignments: "drivers" }, { edits });
   const choices = open.flatMap((item) => (item.kind === "choose" ? item.question.choices : []));
   const meanings = choices.map(({ meaning }) => meaning).join();
-  expect(meanings).toContain("write rides");
-  expect(meanings).not.toContain("write trips");
+  expect(meanings).toContain("write drivers");
+  expect(meanings).not.toContain("write assignments");
 });

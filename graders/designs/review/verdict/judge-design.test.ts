@@ -84,33 +84,9 @@ test("a key that the reader does not know is a read of all shards", () => {
   );
 });
 
-test("kata keeps its own size of the deciding box to itself", () => {
-  const verdict = judgeChanged("payments", { isUnsized: true }, 3);
-  expect(Object.keys(boxOf(verdict, "Payment service"))).toEqual([
-    "name",
-    "kind",
-    "line",
-    "isKindGuessed",
-    "requestsPerSecond",
-  ]);
-  expect(verdict.dollarsPerMonth).toBeUndefined();
-});
-
 test("a design that misses a gate scores below every pass", () => {
-  const report = gradeChanged("payments", { questions: "timeout: a, c" }, { edition: 3 });
+  const report = gradeChanged("payments", { questions: "timeout: a, c" });
   expect([report.reached, report.total.points < 60]).toEqual([false, true]);
-  const thin = gradeChanged(
-    "twitter",
-    {
-      dataModel: "users(id pk, a)\ntweets(id pk, a)\nfollowers(id pk, a)\nfeedEntries(id pk, a)",
-    },
-    { edition: 1 },
-  );
-  expect([thin.design?.missedGates, thin.emptyParts, thin.total.points]).toEqual([
-    [],
-    ["dataModel"],
-    59,
-  ]);
 });
 
 test("a claim lifts a gate only in the total with claims", () => {
@@ -121,11 +97,7 @@ test("a claim lifts a gate only in the total with claims", () => {
     at: "",
     text: "timeout: a",
   } as const;
-  const report = gradeChanged(
-    "payments",
-    { questions: "timeout: a" },
-    { rulings: [ruling], edition: 3 },
-  );
+  const report = gradeChanged("payments", { questions: "timeout: a" }, { rulings: [ruling] });
   expect([report.reached, report.claimed?.reached, report.claimed?.points]).toEqual([
     false,
     true,

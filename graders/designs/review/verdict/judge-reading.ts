@@ -6,8 +6,6 @@ import { type Check, creditOf, type Finding } from "../../rules/check.ts";
 import { checkUndrawn } from "../../rules/steps/working-requests.rule.ts";
 import type { Worksheet } from "../../sheet/document/parse-worksheet.ts";
 import { NO_DESIGN } from "../../sheet/document/read-design-parts.ts";
-import { CHALLENGES_DECIDE } from "../../task/editions/behavior-changes.ts";
-import { isInForce } from "../../task/editions/editions.ts";
 import { diagnosticOf } from "../../text/diagnostic.ts";
 import { readChallengeNotes } from "../../sheet/challenge-notes.ts";
 import { listAssumptions, withAttacks } from "./list-assumptions.ts";
@@ -22,7 +20,6 @@ import { ruleQuestions } from "./rule-questions.ts";
 import type { Subject } from "./subject.ts";
 import { figuresOf, identityOf, pathsOf } from "./verdict-figures.ts";
 import { notCheckedIn } from "./not-checked.ts";
-import { boxesSizedByKata } from "../../calculate/boxes-to-size.ts";
 import { askAboutGuessedProviders } from "./guessed-providers.ts";
 import { withOwnParams } from "./in-own-words.ts";
 
@@ -37,13 +34,12 @@ export interface JudgeOptions {
   readonly trustsGuesses?: boolean;
 }
 
-/** Judges a worksheet under one parse, as given by `design.asReleased` (see `chooseReading`). Pure. */
+/** Judges a worksheet as kata has read it, without regard to its unreadable lines. Pure. */
 export function judgeReading(
   subject: Subject,
   sheet: Worksheet,
   { overruled = new Map(), skipsIncidents = false, trustsGuesses = false }: JudgeOptions = {},
 ): DesignVerdict {
-  const { format } = subject;
   const assumed = assumeReading(subject, sheet);
   const { run } = assumed;
   const { calculation } = run;
@@ -51,8 +47,7 @@ export function judgeReading(
   const parts = sheet.design ?? NO_DESIGN;
   const { problems, remarks, proposals, ignoredWords = [] } = blueprint.design;
   const finishCheck = (check: Check): Check => {
-    const adapted = { ...check, faults: check.faults.map((it) => format.adaptFinding(it)) };
-    const overridden = withRuling(withAttacks(assumed, adapted), overruled);
+    const overridden = withRuling(withAttacks(assumed, check), overruled);
     return withChallenges(calculation, overridden, overruled);
   };
   const paths = run.paths.map(finishCheck);
@@ -87,10 +82,7 @@ export function judgeReading(
   ).length;
   const followUps = isComputed ? followUpsOn(blueprint) : [];
   const { boxes, ...totals } = figuresOf(calculation);
-  const sizedByKata = boxesSizedByKata(calculation).map(({ name }) => name);
-  // Older editions omit `open` questions, because users' scripts expect every question to have choices.
-  const listsAll = isInForce(CHALLENGES_DECIDE, blueprint.edition);
-  const asked = ruleQuestions(checks, parts).filter(({ kind }) => listsAll || kind !== "open");
+  const asked = ruleQuestions(checks, parts);
   return {
     problems,
     remarks: [...remarks, ...written.remarks],
@@ -106,12 +98,11 @@ export function judgeReading(
     questions: [...proposals, ...asked],
     assumptions,
     missedGates: problems.length > 0 ? ["reading"] : missedGatesOf(checks),
-    paths: pathsOf(format, blueprint, latencies),
+    paths: pathsOf(blueprint, latencies),
     boxes: traced > 0 ? boxes : blueprint.design.boxes.map(identityOf),
-    sizedByKata,
     notChecked: withOwnParams(
       blueprint,
-      notCheckedIn(blueprint, { isComputed, checks, unverifiedClaims, sizedByKata }),
+      notCheckedIn(blueprint, { isComputed, checks, unverifiedClaims }),
     ),
     ...(ignoredWords.length > 0 && { ignoredWords }),
     ...(followUps.length > 0 && { followUps }),

@@ -50,7 +50,4 @@ export const NOT_CHECKED = {
         ? `Whether your design does what you answered to “${p.question}”`
         : `Whether ${p.promise}. kata takes your answer on trust.`,
   }),
-  "sizes-not-checked": (p: { boxes: readonly string[] }): Message => ({
-    what: `How large ${listText(p.boxes)} must be. You gave no size, so kata assumed enough machines.`,
-  }),
 } satisfies Messages;

@@ -1,4 +1,5 @@
 import { expect, test } from "vitest";
+import { judgeToy } from "../../../fixtures/toy-design.ts";
 import { gradeWorksheet } from "../../../worksheets/grade-worksheet.ts";
 import { reviewWorksheet } from "../../../worksheets/review-worksheet.ts";
 import { PACKAGE_ROOT } from "../../../files/package-root.ts";
@@ -15,19 +16,20 @@ const system = {
     promises: [
       { id: "a", that: "a key is unique", in: "shorten", isChecked: true },
       { id: "b", that: "a key is hard to guess", in: "shorten", isChecked: false },
-      { id: "c", that: "a link works", in: "redirect", isChecked: true, sinceEdition: 3 },
+      { id: "c", that: "a link works", in: "redirect", isChecked: true },
       { id: "f", that: "spam is kept out", isChecked: false, isUnstated: true },
-      { id: "g", that: "a repeat visit counts", isChecked: false, question: "status" },
       { id: "d", that: "counts are fresh", in: "stats", isChecked: true },
       { id: "e", that: "only the owner sees counts", in: "stats", isChecked: false },
     ],
   },
 };
 
-function grade(text: string, edition?: number, threshold = 60) {
+function grade(text: string, threshold = 60) {
   const sheet = parseWorksheet(text);
-  const report = gradeWorksheet(system, sheet, { hints: false, threshold, edition });
-  const notChecked = report.design!.notChecked.filter(({ rule }) => rule !== "answer-not-checked");
+  const report = gradeWorksheet(system, sheet, { threshold });
+  const notChecked = report.design!.notChecked.filter(
+    ({ rule }) => rule === "promise-not-checked" || rule === "request-not-checked",
+  );
   return { ...report, ...reviewWorksheet(system, sheet, report), notChecked };
 }
 
@@ -35,14 +37,13 @@ function withSteps(sheet: string, request: string, steps = "") {
   return sheet.replace(new RegExp(`(?<=### .${request}.:[^]*?sequenceDiagram\\n)[^\\x60]*`), steps);
 }
 
-const OURS = answerSheet({}, 3);
+const OURS = answerSheet();
 const CORE = withSteps(withSteps(OURS, "stats"), "remove");
 
-test("a promise that no rule checks is listed, and so is one that only a later edition checks", () => {
-  const promisesIn = (edition: number) => grade(OURS, edition).notChecked.map((it) => it.params);
+test("a promise that no rule checks is listed", () => {
+  const promises = grade(OURS).notChecked.map((it) => it.params);
   const never = [{ promise: "a key is hard to guess" }, { promise: "only the owner sees counts" }];
-  expect(promisesIn(3)).toEqual(never);
-  expect(promisesIn(2)).toEqual([never[0], { promise: "a link works" }, never[1]]);
+  expect(promises).toEqual(never);
 });
 
 test("a request that is left out prevents no pass, forgoes its points, and has its promises listed", () => {
@@ -72,26 +73,25 @@ test("a request outside the core is judged once it is drawn", () => {
   ]);
 });
 
-test("what a design survives on kata's sizes earns no praise", () => {
-  expect(grade(OURS).withstood).toContain("Peak");
-  const unsized = grade(OURS.replace("| URL store | kv |  | 2 | 3 |", "| URL store | kv | | | |"));
-  expect(unsized.reached).toBe(true);
-  expect(unsized.withstood).not.toContain("Peak");
-  expect(unsized.notChecked.at(-1)).toEqual({
-    rule: "sizes-not-checked",
-    params: { boxes: ["URL store"] },
-  });
-});
-
 test("a promise that a question asks about is listed only if kata cannot judge the answer", () => {
+  const promises = [
+    { id: "g", that: "a repeat visit counts", isChecked: false, question: "count" },
+  ];
+  const options = [
+    { id: "guess", text: "By guessing", consequence: "the count is wrong" },
+    { id: "store", text: "In a store" },
+    { id: "log", text: "From a log" },
+  ];
+  const questions = { count: { ask: "How do you count?", isVital: true, options } };
   const listedWith = (letter: string) => {
-    const sheet = OURS.replace(/(### .status.:.*\n)[^#]*/, `$1\nAnswer: ${letter}\n\n`);
-    const { notChecked, reached } = grade(sheet);
-    return [JSON.stringify(notChecked).includes("a repeat visit counts"), reached];
+    const verdict = judgeToy({ task: { promises, questions }, answers: `count: ${letter}` });
+    return [
+      JSON.stringify(verdict.notChecked).includes("a repeat visit"),
+      verdict.missedGates.includes("question.count"),
+    ];
   };
-  const wrong = system.design.questions["status"]!.options.find((it) => it.consequence)!.letter!;
-  expect(listedWith(wrong)).toEqual([false, false]);
-  expect(listedWith("z")).toEqual([true, true]);
+  expect(listedWith("a")).toEqual([false, true]);
+  expect(listedWith("z")).toEqual([true, false]);
 });
 
 test("the requests that are left out never cost a pass", () => {
@@ -101,7 +101,6 @@ test("the requests that are left out never cost a pass", () => {
         .replace("set: {}", "set: {}\nskipped: estimates")
         .replace(/^## Estimates[^]*?(?=^## )/m, "")
         .replace(/(?<=\| Web servers \| service \| )25/, "100"),
-      undefined,
       70,
     );
   // The total is 79: the estimates get no points, and the idle servers cost almost one.

@@ -11,7 +11,6 @@ interface Extent {
   readonly isComputed: boolean;
   readonly checks: readonly Check[];
   readonly unverifiedClaims: readonly Diagnostic[];
-  readonly sizedByKata: readonly string[];
 }
 
 /** Lists what kata has not verified about a design, without duplicates. Empty for a worksheet without steps. */
@@ -86,11 +85,8 @@ function unplayedIncidents(blueprint: Blueprint, { checks }: Extent): Diagnostic
   return items;
 }
 
-/** The author's answers that kata cannot verify, and the sizes that it has chosen itself. */
-function takenOnTrust(
-  blueprint: Blueprint,
-  { checks, unverifiedClaims, sizedByKata }: Extent,
-): Diagnostic[] {
+/** The author's answers that kata cannot verify. */
+function takenOnTrust(blueprint: Blueprint, { checks, unverifiedClaims }: Extent): Diagnostic[] {
   const items: Diagnostic[] = [];
   const guarantees = (blueprint.task.promises ?? []).filter(
     ({ isUnstated }) => isUnstated !== true,
@@ -103,8 +99,6 @@ function takenOnTrust(
     items.push({ rule: "answer-not-checked", params: { question: label, promise } });
   }
   items.push(...unverifiedClaims.map(diagnosticOf));
-  if (sizedByKata.length > 0)
-    items.push({ rule: "sizes-not-checked", params: { boxes: sizedByKata } });
   return items;
 }
 

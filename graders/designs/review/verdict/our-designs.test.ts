@@ -15,7 +15,6 @@ import { findSystems } from "../../task/find-systems.ts";
 import { folderOf } from "../../task/read-definition-file.ts";
 import { createVariant } from "../../task/variant.ts";
 import { diagnosticKey } from "../../text/diagnostic.ts";
-import { FORMAT_3 } from "../format-3.ts";
 import { judgeDesign } from "./judge-design.ts";
 
 /** Comment texts to try: every phrase that used to affect a grade, and some syntax characters. */
@@ -31,6 +30,11 @@ const MESSAGE = /^ +[^:]+-[>)].*:/;
 const MAX_QUESTIONS = 8;
 /** Problems allowed one more question. They move money in several steps, so a wrong design would otherwise pass. */
 const ONE_MORE = new Set(["payments", "ticket-booking", "uber"]);
+/** Without these attributes, kata reports a slow shard, or asks for a key field in the API, and offers no choices. */
+const ALSO_UNASKED: Record<string, string> = {
+  "search-engine": "fail,skip",
+  "doc-assistant": "key,row",
+};
 
 function commented(text: string, nextComment: () => string): string {
   return text.replace(/^ .*/gm, (line) => {
@@ -44,11 +48,10 @@ function commented(text: string, nextComment: () => string): string {
 describe.each([...findSystems(PACKAGE_ROOT)])("%s", (slug, file) => {
   const system = loadSystem(PACKAGE_ROOT, slug);
   const task = system.design!;
-  const subject = defaultSubject(system, task, 3);
+  const subject = defaultSubject(system, task);
   const text = renderMarkdown({
     variant: createVariant(system),
     audience: "answers",
-    edition: 3,
     prefix: "decimal",
     hints: false,
     katas: [],
@@ -66,7 +69,7 @@ describe.each([...findSystems(PACKAGE_ROOT)])("%s", (slug, file) => {
       const [plain, wordy] = [() => "", () => COMMENTS[count++ % COMMENTS.length]!].map((next) => {
         const { questions, ...verdict } = judgeDesign(
           subject,
-          withChanges(answer, commented(design, next), FORMAT_3),
+          withChanges(answer, commented(design, next)),
           // Incidents take most of the time, and read the same steps as the rules.
           { skipsIncidents: design !== task.answer },
         );
@@ -88,7 +91,8 @@ describe.each([...findSystems(PACKAGE_ROOT)])("%s", (slug, file) => {
   test(`without its attributes, our answer passes after at most ${maxQuestions} questions`, () => {
     const ours = text.split("\n");
     // kata never asks for these attributes: the worksheet documents them, and omitting them counts against a design.
-    const isUnasked = (pair: readonly string[]) => /^(?:timeout|route,salted)/.test(pair.join());
+    const isUnasked = (pair: readonly string[]) =>
+      /^(?:timeout|route,salted)/.test(pair.join()) || pair.join() === ALSO_UNASKED[slug];
     let sheet = ours
       .map((line) =>
         MESSAGE.test(line)
@@ -118,7 +122,7 @@ describe.each([...findSystems(PACKAGE_ROOT)])("%s", (slug, file) => {
     expect([questions.map(diagnosticKey), missedGates]).toEqual([[], []]);
   });
 
-  test("it has typed steps, lead estimates and core requests", () => {
-    expect([task.typedSince, task.leadEstimates, task.coreRequests]).not.toContain(undefined);
+  test("it has lead estimates and core requests", () => {
+    expect([task.leadEstimates, task.coreRequests]).not.toContain(undefined);
   });
 });

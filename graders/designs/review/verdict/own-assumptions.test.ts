@@ -1,7 +1,7 @@
 import { describe, expect, test } from "vitest";
-import { findingsAt, gradeEdited, judgeChanged } from "../../../fixtures/design-sheet.ts";
 import { CACHED_READ, judgeToy } from "../../../fixtures/toy-design.ts";
 import type { DesignVerdict } from "./design-verdict.ts";
+import { findingsAt, gradeEdited, judgeChanged } from "../../../fixtures/design-sheet.ts";
 
 const rulesOf = ({ checks }: DesignVerdict) =>
   checks.flatMap(({ faults }) => faults.map(({ rule }) => rule));
@@ -86,7 +86,7 @@ test.each([
   ["timeout=5s, fail=skip", false],
   ["timeout=150ms", false],
 ])("whether `%s` answers the question about slow shards: %s", (attributes, isAnswered) => {
-  const verdict = edited("search-engine", ["slow=hedge, timeout=150ms, fail=skip", attributes]);
+  const verdict = edited("search-engine", ["timeout=150ms, fail=skip", attributes]);
   expect(findingsAt(verdict, "question.slow").length === 0).toBe(isAnswered);
 });
 
@@ -94,12 +94,6 @@ test("a promise is not listed where the design visibly keeps it", () => {
   const promise = "a queue delivers twice";
   expect(listed(edited("job-scheduler"))).not.toContain(promise);
   expect(listed(edited("job-scheduler", ["guard=state, ", "guard=none, "]))).toContain(promise);
-});
-
-test("an answer that is taken on trust is listed by its promise", () => {
-  expect(listed(gradeEdited("shopping-cart", { edits: [] }, { edition: 3 }).design!)).toContain(
-    "adding to the cart works when a region fails",
-  );
 });
 
 test("a timer that is too slow is reported once", () => {

@@ -20,11 +20,11 @@ const CHARGE = /call \[key=row.*/;
 const BOOKING = /write trips \[key=caller.*/;
 
 /** The reference design for Uber with another label on one step. */
-function uberWith(old: RegExp, label: string, edition = 4) {
+function uberWith(old: RegExp, label: string) {
   const [written] = old.exec(
     withoutValues("uber", editedSheet("uber", { edits: [] }).subject.task.answer),
   )!;
-  const { subject, sheet } = editedSheet("uber", { edits: [[written, label]] }, edition);
+  const { subject, sheet } = editedSheet("uber", { edits: [[written, label]] });
   const { line } = sheet.design.requests
     .flatMap(({ lines }) => lines)
     .find(({ text }) => text.endsWith(label))!;
@@ -35,26 +35,19 @@ function uberWith(old: RegExp, label: string, edition = 4) {
   };
 }
 
-/** Each problem is graded in the edition of new sheets and in one of these, since all five would take a minute. */
-const OTHER_EDITIONS = [1, 2, 3, 5];
-
-function verdictOn(system: System, text: string, edition: number) {
-  const subject = defaultSubject(system, system.design, edition);
-  const { checks, boxes, credit, challenges, questions, uncountedWords } = judgeDesign(
+function verdictOn(system: System, text: string) {
+  const subject = defaultSubject(system);
+  const { checks, boxes, credit, challenges, questions } = judgeDesign(
     subject,
     parseWorksheet(text),
     OPTIONS,
   );
-  return { checks, boxes, credit, challenges, uncountedWords, questionCount: questions.length };
+  return { checks, boxes, credit, challenges, questionCount: questions.length };
 }
 
-test.each(
-  [...findSystems(PACKAGE_ROOT).keys()].map(
-    (slug, at) => [slug, OTHER_EDITIONS[at % OTHER_EDITIONS.length]!] as const,
-  ),
-)(
-  "our %s is valid Mermaid in readable form, and gets the same verdict in editions 4 and %i",
-  (slug, other) => {
+test.each([...findSystems(PACKAGE_ROOT).keys()])(
+  "our %s is valid Mermaid in readable form, and gets the same verdict",
+  (slug) => {
     const system = loadSystem(PACKAGE_ROOT, slug);
     const variant = createVariant(system);
     const request = {
@@ -64,11 +57,11 @@ test.each(
       hints: false,
       katas: [],
     } as const;
-    for (const edition of [4, other]) {
-      const stored = renderMarkdown({ ...request, edition });
-      const readable = renderReadable({ ...request, edition });
+    {
+      const stored = renderMarkdown({ ...request });
+      const readable = renderReadable({ ...request });
       expect(readable).not.toBe(stored);
-      expect(verdictOn(system, readable, edition)).toEqual(verdictOn(system, stored, edition));
+      expect(verdictOn(system, readable)).toEqual(verdictOn(system, stored));
       for (const [, diagram = ""] of readable.matchAll(
         /^```mermaid\n(sequenceDiagram[^]*?)^```/gm,
       )) {
@@ -79,17 +72,12 @@ test.each(
   },
 );
 
-test.each([3, 4])(
-  "a conditional write passes in edition %i, and a separate check fails",
-  (edition) => {
-    expect(
-      uberWith(OFFER, "update assignments only if status is unchanged", edition).rules,
-    ).toEqual([]);
-    expect(uberWith(OFFER, "update assignments after a separate check", edition).rules).toContain(
-      "lost-update",
-    );
-  },
-);
+test("a conditional write passes, and a separate check fails", () => {
+  expect(uberWith(OFFER, "update assignments only if status is unchanged").rules).toEqual([]);
+  expect(uberWith(OFFER, "update assignments after a separate check").rules).toContain(
+    "lost-update",
+  );
+});
 
 test("a condition needs its column", () => {
   expect(uberWith(OFFER, "update assignments only if mood is unchanged").rules).toContain(
@@ -120,12 +108,6 @@ test("a write in batches runs on a timer", () => {
 
 test("a common term is asked about, and is not read", () => {
   expect(uberWith(OFFER, "update drivers using CAS").rules).toContain("confirm-step");
-});
-
-test("a phrase that was a comment in an older edition cannot fail a design there", () => {
-  const [old, label] = [/Trip service: accept$/m, "Trip service: call after 1h"];
-  expect(uberWith(old, label, 3).rules).toEqual([]);
-  expect(uberWith(old, label, 5).rules).not.toEqual([]);
 });
 
 test.each([

@@ -4,8 +4,8 @@ import type { DesignVerdict } from "./design-verdict.ts";
 
 type Edit = [from: string, to: string];
 
-function judge(slug: string, edits: Edit[], edition = 5): DesignVerdict {
-  return gradeEdited(slug, { edits }, { edition, skipsIncidents: true }).design!;
+function judge(slug: string, edits: Edit[]): DesignVerdict {
+  return gradeEdited(slug, { edits }, { skipsIncidents: true }).design!;
 }
 
 function answersTo(rule: string, { questions }: DesignVerdict): string[] | undefined {
@@ -73,12 +73,11 @@ test.each([
 });
 
 test.each([
-  ["roomsLeft", 4, ["ask-input-value"]],
-  ["rooms", 4, []],
-  ["rooms", 5, ["ask-input-value"]],
-  ["totalRooms", 5, []],
-])("a hotel sends %s in edition %i", (field, edition, expected) => {
-  const verdict = judge("hotel-booking", [["allotted, price}", `${field}, price}`]], edition);
+  ["roomsLeft", ["ask-input-value"]],
+  ["rooms", ["ask-input-value"]],
+  ["totalRooms", []],
+])("a hotel sends %s", (field, expected) => {
+  const verdict = judge("hotel-booking", [["allotted, price}", `${field}, price}`]]);
   expect(rulesAsked(verdict)).toEqual(expected);
 });
 

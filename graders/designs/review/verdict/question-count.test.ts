@@ -1,7 +1,6 @@
 import { expect, test } from "vitest";
 import { answerTruthfully, rightDesigns } from "../../../fixtures/answer-truthfully.ts";
 import { SAMPLED_SYSTEMS } from "../../../fixtures/sampled-systems.ts";
-import { gradeWorksheet } from "../../../worksheets/grade-worksheet.ts";
 
 /** A design that gets the maximum allowed number of questions. Every test run includes it. */
 const AT_LIMIT = rightDesigns("online-auction").filter(({ name }) =>
@@ -27,18 +26,6 @@ test.for(DIALOGUES)(
 test.for(DIALOGUES)("$name stops eight times at most", ({ stops }) => {
   expect(stops).toBeLessThanOrEqual(8);
 });
-
-test.for(DIALOGUES)(
-  "$name with its answers also passes edition 4",
-  ({ design, system, answered }) => {
-    const options = { hints: false, threshold: 60, edition: 4, skipsIncidents: true };
-    const { questions } = gradeWorksheet(system, answered, options).design!;
-    // Edition 4 may ask for a partition key that edition 5 takes from a table. It then needs its own answers.
-    const asksForKeys = questions.some(({ rule }) => rule === "ask-partition-keys");
-    const sheet = asksForKeys ? answerTruthfully({ ...design, edition: 4 }).answered : answered;
-    expect(gradeWorksheet(system, sheet, options).design!.missedGates).toEqual([]);
-  },
-);
 
 test("a right design stops for a median of four answers at most", () => {
   const sorted = DIALOGUES.map(({ stops }) => stops).toSorted((a, b) => a - b);

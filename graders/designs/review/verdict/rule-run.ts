@@ -6,6 +6,7 @@ import {
   checkSheet,
   checkSteps,
   withFinalWeights,
+  checkGuarantees,
 } from "../../rules/apply-rules.ts";
 import { type Check, distinct } from "../../rules/check.ts";
 import type { Worksheet } from "../../sheet/document/parse-worksheet.ts";
@@ -13,6 +14,10 @@ import { isPartial } from "./blueprint-for.ts";
 import { lineScopes } from "../challenges/line-scope.ts";
 import { calculateOurs } from "./our-design.ts";
 import type { Subject } from "./subject.ts";
+import { isOnlyMistimed } from "../../rules/steps/step-order.ts";
+import { holds } from "../../rules/conditions/conditions.ts";
+import { findStep } from "../../rules/conditions/unrecognized-steps.ts";
+import { checkWrites } from "./check-writes.ts";
 
 /** Runs the rules on a calculated design. Caches the results, which `assumeDetails` and the verdict both need. */
 export class RuleRun {
@@ -50,27 +55,26 @@ export class RuleRun {
     // request's load and cost.
     if (isPartial(this.#sheet))
       return routes.every((it) => it.missingSteps.length === 0 || this.#open.includes(it));
-    const { format } = this.#subject;
-    return paths.every((it) => format.canGoOn(it) || !it.faults.some(({ isGate }) => isGate));
+    return paths.every((it) => isOnlyMistimed(it) || !it.faults.some(({ isGate }) => isGate));
   }
 
   /** The checks of a design whose requests all work. */
   ofWhole(skipsIncidents: boolean): Check[] {
     const { calculation } = this;
     const { blueprint } = calculation;
-    const { system, format } = this.#subject;
+    const { system } = this.#subject;
     this.#ofDesign ??= [
       ...this.paths.map((check) => this.#withGuarantees(check, true)),
       ...checkCapacity(calculation),
-      ...format.checkRules(blueprint, true),
+      ...checkWrites(blueprint, true),
     ];
     this.#ofSheet ??= checkSheet({
       system,
       sheet: this.#sheet,
       calculation,
       ours: calculateOurs(this.#subject),
-      holds: (condition) => format.holds(blueprint, condition),
-      findStep: (conditions, search) => format.findStep?.(blueprint, conditions, search) ?? false,
+      holds: (condition) => holds(blueprint, condition),
+      findStep: (conditions, search) => findStep(blueprint, conditions, search),
     });
     const incidents = skipsIncidents ? [] : checkIncidents(calculation);
     return withFinalWeights([...this.#ofDesign, ...incidents, ...this.#ofSheet]);
@@ -82,10 +86,7 @@ export class RuleRun {
       if (this.#hasUnconfirmed()) return asQuestion(check);
       return check.faults.length === 0 ? this.#withGuarantees(check, false) : check;
     };
-    this.#ofPart ??= [
-      ...this.paths.map(soFar),
-      ...this.#subject.format.checkRules(this.calculation.blueprint, false),
-    ];
+    this.#ofPart ??= [...this.paths.map(soFar), ...checkWrites(this.calculation.blueprint, false)];
     return this.#ofPart;
   }
 
@@ -97,7 +98,7 @@ export class RuleRun {
     const { blueprint } = this.calculation;
     const route = blueprint.routes.find(({ request }) => `request.${request}` === check.id);
     if (route === undefined) return check;
-    const found = distinct(this.#subject.format.checkGuarantees(blueprint, route, isWhole));
+    const found = distinct(checkGuarantees(blueprint, route, isWhole));
     return { ...check, faults: [...check.faults, ...found] };
   }
 }

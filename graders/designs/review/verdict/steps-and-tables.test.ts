@@ -7,7 +7,7 @@ import { missingColumns } from "../../rules/writes/attribute-columns.ts";
 import { parseDesignFile } from "../../sheet/document/parse-worksheet.ts";
 
 /** One request whose steps all go from a service to a sharded database. */
-function drawn(place: string, tables: string, lines: string[], line = "", edition = 4, key = "") {
+function drawn(place: string, tables: string, lines: string[], line = "", key = "") {
   const [slug = "", request] = place.split("/");
   const text = [
     `## Data model\n<!-- slot: dataModel -->\n~~~text\n${tables}\n~~~`,
@@ -16,7 +16,7 @@ function drawn(place: string, tables: string, lines: string[], line = "", editio
     ...lines.map((it) => `API->>DB: ${it}`),
     "~~~",
   ].join("\n");
-  const { subject } = editedSheet(slug, { edits: [] }, edition);
+  const { subject } = editedSheet(slug, { edits: [] });
   const blueprint = blueprintOf(subject, parseDesignFile(text.replaceAll("~", "`")));
   expect(blueprint.design.problems).toEqual([]);
   const steps = blueprint.steps.slice(1);
@@ -26,22 +26,15 @@ function drawn(place: string, tables: string, lines: string[], line = "", editio
 const DRIVERS = "drivers(id pk, status)";
 
 test.each([
-  [DRIVERS, "other", 4, "assignments"],
-  [DRIVERS, "dedupKeys", 4, "assignments"],
-  [DRIVERS, "trips", 4, "assignments"],
-  [`${DRIVERS}\ndrivers.status holds the name (name).`, "other", 4, "assignments"],
-  ["", "other", 4, "assignments"],
-  ["drivers(id pk, photo)", "other", 4, "drivers"],
-  [DRIVERS, "other", 3, "drivers"],
-])("with the table %j, `drivers holds %s` in edition %i means %s", (table, said, edition, data) => {
+  [DRIVERS, "other", "assignments"],
+  [DRIVERS, "dedupKeys", "assignments"],
+  [DRIVERS, "trips", "assignments"],
+  [`${DRIVERS}\ndrivers.status holds the name (name).`, "other", "assignments"],
+  ["", "other", "assignments"],
+  ["drivers(id pk, photo)", "other", "drivers"],
+])("with the table %j, `drivers holds %s` means %s", (table, said, data) => {
   const stepNames = ["write trips", "write drivers"];
-  const { names, remarks } = drawn(
-    "uber/accept",
-    table,
-    stepNames,
-    `data: drivers holds ${said}`,
-    edition,
-  );
+  const { names, remarks } = drawn("uber/accept", table, stepNames, `data: drivers holds ${said}`);
   expect(names).toEqual(["trips", data]);
   expect(remarks.some(({ rule }) => rule === "data-line-ignored")).toBe(data === "assignments");
 });
@@ -74,14 +67,13 @@ test("a question offers data that has another name already", () => {
 });
 
 test.each([
-  ["update rides + insert audit", 4, ["update", "insert"]],
-  ["update rides [guard=state] + insert audit [key=row]", 3, ["update", "insert"]],
-  ["write rides [mode=update] + upsert audit", 4, ["update", "overwrite"]],
-  ["write rides [mode=update] + upsert audit", 3, ["update", "overwrite"]],
-  ["increment audit", 4, ["add"]],
-  ["update status", 4, []],
-])("%s in edition %i has the modes %j", (stepName, edition, modes) => {
-  const { steps } = drawn("uber/accept", "audit(id pk)", [stepName], "", edition);
+  ["update rides + insert audit", ["update", "insert"]],
+  ["update rides [guard=state] + insert audit [key=row]", ["update", "insert"]],
+  ["write rides [mode=update] + upsert audit", ["update", "overwrite"]],
+  ["increment audit", ["add"]],
+  ["update status", []],
+])("%s has the modes %j", (stepName, modes) => {
+  const { steps } = drawn("uber/accept", "audit(id pk)", [stepName], "");
   expect(steps.map(({ attributes }) => attributes.mode)).toEqual(modes);
 });
 
@@ -101,7 +93,7 @@ test.each([
   ["createdAt", "orderID", true],
 ])("an order that is unique with %s, partitioned by %s", (column, key, isOnTrust) => {
   const table = `payments(paymentID pk, merchantID, orderID, createdAt, unique (${column}, orderID))`;
-  const { blueprint } = drawn("payments/pay", table, ["write payments"], "", 4, key);
+  const { blueprint } = drawn("payments/pay", table, ["write payments"], "", key);
   const condition = { field: "orderID", of: "payments", holds: "", isUnique: true };
   expect(isUniqueOnTrust(blueprint, condition)).toBe(isOnTrust);
 });

@@ -1,16 +1,14 @@
 import type { Blueprint, Route } from "../../calculate/blueprint.ts";
-import { boxesToSize, hasBudget } from "../../calculate/boxes-to-size.ts";
 import { machineBill } from "../../calculate/budget.ts";
 import { type BoxUse, type Calculation, usesOf } from "../../calculate/calculation.ts";
 import type { Latency } from "../../calculate/latency.ts";
-import { type Loads, loadsOf } from "../../calculate/load.ts";
+import { loadsOf } from "../../calculate/load.ts";
 import { isPlaced } from "../../calculate/regions.ts";
 import { bytesIn } from "../../calculate/use.ts";
 import { type Box, isSized } from "../../design/design.ts";
 import { sum } from "../../quantity/score.ts";
 import { describeSteps } from "./describe-steps.ts";
 import type { BoxVerdict, DesignVerdict, PathVerdict } from "./design-verdict.ts";
-import type { SheetFormat } from "./sheet-format.ts";
 
 const MAX_TIMES = 1e6;
 const MAX_STEPS = 8;
@@ -18,7 +16,6 @@ const FULL = 0.999;
 
 /** The steps and latency of each request and job. A job that continues a request is listed only under that request. */
 export function pathsOf(
-  format: SheetFormat,
   blueprint: Blueprint,
   latencies: ReadonlyMap<Route, Latency>,
 ): PathVerdict[] {
@@ -39,7 +36,7 @@ export function pathsOf(
     return {
       request: route.request ?? null,
       line: route.line,
-      steps: describeSteps(format, blueprint, route),
+      steps: describeSteps(blueprint, route),
       ...(latency !== undefined && { latencyMs: latency.ms, waitsFor }),
     };
   });
@@ -55,13 +52,12 @@ export function identityOf({ name, kind, line, isGuessed, regions }: Box): BoxVe
   };
 }
 
-/** The load, size and cost of each box. Hides kata's size for the boxes that the candidate has yet to size. */
+/** The load, size and cost of each box. */
 export function figuresOf(
   calculation: Calculation,
 ): Pick<DesignVerdict, "boxes" | "weakest" | "dollarsPerMonth" | "budget"> {
   const { blueprint, loads, costs, budget } = calculation;
-  const open = new Set(boxesToSize(calculation).filter((box) => !isSized(box)));
-  const uses = usesOf(calculation, loads.peak).filter(({ box }) => !open.has(box));
+  const uses = usesOf(calculation, loads.peak);
   const byBox = new Map(uses.map((it) => [it.box, it]));
   const boxes = blueprint.design.boxes.map((box): BoxVerdict => {
     const { size, use } = byBox.get(box) ?? {};
@@ -75,11 +71,11 @@ export function figuresOf(
         use !== undefined && { size: { ...size, isStated: isSized(box) }, use: use.share }),
       ...(size !== undefined &&
         bytes !== undefined && { fullness: bytesIn(blueprint, box) / bytes / size.shards }),
-      ...(!open.has(box) && { dollars: Math.round(machines + data) }),
-      ...(!open.has(box) && traffic >= 1 && { trafficDollars: Math.round(traffic) }),
+      dollars: Math.round(machines + data),
+      ...(traffic >= 1 && { trafficDollars: Math.round(traffic) }),
     };
   });
-  const weakest = open.size > 0 ? undefined : weakestBox(calculation);
+  const weakest = weakestBox(calculation);
   if (weakest === undefined) return { boxes };
   return {
     boxes,
@@ -95,14 +91,12 @@ export function figuresOf(
 }
 
 /**
- * Finds which of the candidate's sized boxes overloads first as traffic grows, or undefined if none does. Iterates by
+ * Finds which box overloads first as traffic grows, or undefined if none does. Iterates by
  * linear extrapolation, because batched writes do not grow with the traffic.
  */
 function weakestBox(calculation: Calculation): DesignVerdict["weakest"] {
-  const sized = (loads: Loads): BoxUse[] =>
-    usesOf(calculation, loads).filter(({ box }) => isSized(box) || hasBudget(calculation));
   let before = { times: 0, uses: [] as BoxUse[] };
-  let now = { times: 1, uses: sized(calculation.loads.peak) };
+  let now = { times: 1, uses: usesOf(calculation, calculation.loads.peak) };
   const fullAt = ({ box, use }: BoxUse): number => {
     const growth = use.share - (before.uses.find((it) => it.box === box)?.use.share ?? 0);
     return now.times + ((1 - use.share) * (now.times - before.times)) / Math.max(0, growth);
@@ -117,6 +111,9 @@ function weakestBox(calculation: Calculation): DesignVerdict["weakest"] {
     }
     const times = Math.min(MAX_TIMES, ...now.uses.map(fullAt));
     before = now;
-    now = { times, uses: sized(loadsOf(calculation.blueprint, { trafficTimes: times })) };
+    now = {
+      times,
+      uses: usesOf(calculation, loadsOf(calculation.blueprint, { trafficTimes: times })),
+    };
   }
 }

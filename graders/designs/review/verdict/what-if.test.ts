@@ -15,15 +15,11 @@ import { parseDesignFile } from "../../sheet/document/parse-worksheet.ts";
 import { whatIf } from "./what-if.ts";
 
 /** Calculates the reference answer with other component rows, and returns a function that runs scenarios on it. */
-function ours(slug: string, boxes = "", isSized = true, edition?: number) {
+function ours(slug: string, boxes = "", isSized = true) {
   const system = loadSystem(PACKAGE_ROOT, slug);
   const task = system.design!;
-  const subject = defaultSubject(system, task, edition);
-  const sheet = withChanges(
-    parseDesignFile(task.answer) as DesignSheet,
-    `## Boxes\n${boxes}`,
-    subject.format,
-  );
+  const subject = defaultSubject(system, task);
+  const sheet = withChanges(parseDesignFile(task.answer) as DesignSheet, `## Boxes\n${boxes}`);
   const blueprint = blueprintOf(subject, isSized ? withSizes(subject, sheet) : sheet);
   const calculation = calculate(blueprint);
   return (scenario: Scenario) => {
@@ -78,16 +74,6 @@ test("traffic also multiplies open connections", () => {
   const busier = whatsapp({ trafficTimes: 3 }).box(name);
   expect(busier.overload?.params.resource).toBe("connections");
   expect(busier.use).toBeCloseTo(3 * use!, 6);
-});
-
-test("a box that the candidate has yet to size shows no load", () => {
-  const { box } = ours(
-    "url-shortener",
-    "| Web servers | service |",
-    false,
-    3,
-  )({ trafficTimes: 100 });
-  expect(box("Web servers")).toEqual({ name: "Web servers", isDown: false });
 });
 
 test("the machines that are left take the load", () => {

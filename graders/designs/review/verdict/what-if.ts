@@ -1,12 +1,11 @@
 import type { Blueprint, Route } from "../../calculate/blueprint.ts";
-import { boxesToSize } from "../../calculate/boxes-to-size.ts";
 import type { Calculation } from "../../calculate/calculation.ts";
 import { latencyOf } from "../../calculate/latency.ts";
 import { isNeeded } from "../../calculate/needed-steps.ts";
 import { type Played, playScenario } from "../../calculate/play-scenario.ts";
 import { needsFirstRegion } from "../../calculate/regions.ts";
 import { isDown, losesOnlyCopy, type Scenario } from "../../calculate/scenario.ts";
-import { type Box, type Step, isAwaited, isSized } from "../../design/design.ts";
+import { type Box, type Step, isAwaited } from "../../design/design.ts";
 import { checkHotKeys } from "../../rules/capacity/hot-keys.rule.ts";
 import { overloadOf } from "../../rules/capacity/overload.ts";
 import type { Finding } from "../../rules/check.ts";
@@ -49,9 +48,7 @@ export interface Outcome {
 /** Computes how a design behaves in a scenario, with the same model as grading. Pure. */
 export function whatIf(calculation: Calculation, scenario: Scenario): Outcome {
   const { blueprint, sizes } = calculation;
-  const all = playScenario(calculation, scenario);
-  const open = new Set(boxesToSize(calculation).filter((box) => !isSized(box)));
-  const played = { ...all, overloads: all.overloads.filter(({ box }) => !open.has(box)) };
+  const played = playScenario(calculation, scenario);
   const keyFindings = hotKeyFindings(calculation, scenario);
   const boxes = blueprint.design.boxes.map((box): BoxOutcome => {
     const keyFinding = keyFindings.find((it) => it.box === box.name);
@@ -61,7 +58,7 @@ export function whatIf(calculation: Calculation, scenario: Scenario): Outcome {
       ...(keyFinding && { keyOverload: diagnosticOf(keyFinding) }),
     };
     const state = played.uses.find((it) => it.box === box);
-    if (state === undefined || open.has(box)) return identity;
+    if (state === undefined) return identity;
     const { use, size } = state;
     const overload = played.overloads.includes(state) && {
       overload: { rule: "box-overloaded", params: overloadOf(box, use, size) } as const,

@@ -13,11 +13,8 @@ import { TO_DO } from "../advice/to-do-messages.ts";
 import { ASSUMPTIONS } from "../assume/assumption-messages.ts";
 import { BASES } from "../challenges/basis-messages.ts";
 import { CHALLENGES } from "../challenges/challenge-messages.ts";
-import { EDITIONS } from "../points/edition-messages.ts";
 import { ESTIMATES } from "../points/estimates/estimate-messages.ts";
 import { NOT_CHECKED } from "../verdict/not-checked-messages.ts";
-import { FORMAT_2_RULES } from "./format-2-messages.ts";
-import { OLD_FORMATS } from "./old-format-messages.ts";
 import { ROUNDS } from "./round-messages.ts";
 
 export const RULINGS = {
@@ -29,12 +26,9 @@ const NOTES = {
   ...ASSUMPTIONS,
   ...BASES,
   ...CHALLENGES,
-  ...EDITIONS,
   ...ESTIMATES,
-  ...FORMAT_2_RULES,
   ...INCIDENTS,
   ...NOT_CHECKED,
-  ...OLD_FORMATS,
   ...PROPOSALS,
   ...QUANTITIES,
   ...READING,

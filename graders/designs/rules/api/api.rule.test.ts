@@ -6,7 +6,6 @@ import { gradeChanged } from "../../../fixtures/design-sheet.ts";
 import { loadSystem } from "../../authoring/open/load-system.ts";
 import { coreOperations } from "../../sheet/api/asked-operations.ts";
 import { rolesOf } from "../../sheet/api/roles.ts";
-import { NEWEST_EDITION } from "../../task/editions/editions.ts";
 
 const POST = "POST /tweets {text, clientId}";
 
@@ -157,11 +156,6 @@ describe("on a whole sheet", () => {
     expect(design?.questions).toMatchObject([{ rule: "ask-operation-input" }]);
   });
 
-  test("in the first edition, it costs points but prevents no pass", () => {
-    const { api, design } = gradeChanged("twitter", { api: banana }, { edition: 1 });
-    expect([api.points, design?.missedGates]).toEqual([9, []]);
-  });
-
   test.each(["twitter", "file-sync", "multi-region-database", "payments"])(
     "a blank API in %s is only a part left to do",
     (slug) => {
@@ -173,7 +167,7 @@ describe("on a whole sheet", () => {
 });
 
 test("a round requires only the operations of its core requests", () => {
-  const asked = coreOperations(loadSystem(PACKAGE_ROOT, "twitter"), NEWEST_EDITION);
+  const asked = coreOperations(loadSystem(PACKAGE_ROOT, "twitter"));
   expect(asked.filter((it) => it.required).map(({ id }) => id)).toEqual([
     "postTweet",
     "getNewsfeed",

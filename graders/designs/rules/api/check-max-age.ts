@@ -4,8 +4,6 @@ import { normalizeCell } from "../../quantity/normalize-cell.ts";
 import { parseQuantity } from "../../quantity/parse-quantity.ts";
 import { DURATION_PATTERN, durationSeconds } from "../../quantity/units.ts";
 import type { Signature } from "../../sheet/api/read-signatures.ts";
-import { CACHE_CONTROL_OF_SUCCESS_ONLY } from "../../task/editions/behavior-changes.ts";
-import { isInForce } from "../../task/editions/editions.ts";
 import type { Operation } from "../../task/system.ts";
 import { inEveryFrontEnd, type Message } from "../../text/message.ts";
 import { defineMessage } from "../rule.ts";
@@ -65,7 +63,7 @@ export function checkMaxAge(
       ?.toLowerCase()
       .replace(/ \S+:.*/, "") ?? "",
   );
-  if (!/^\.?\d/.test(age) || isOverridden(blueprint, written.all.text)) return [];
+  if (!/^\.?\d/.test(age) || isOverridden(written.all.text)) return [];
   const limitSeconds = limitOf(blueprint, operation);
   if (limitSeconds === Infinity) return [];
   const ageSeconds = maxAgeSeconds(age);
@@ -81,12 +79,11 @@ export function checkMaxAge(
 }
 
 /**
- * Whether `no-store` or `no-cache` overrides `max-age`. Newer editions look only at the success
- * response, while older ones also accept the directive on an error response.
+ * Whether `no-store` or `no-cache` overrides `max-age`. Only the success response counts, if it has a `max-age`.
  */
-function isOverridden({ edition }: Blueprint, text: string): boolean {
+function isOverridden(text: string): boolean {
   const [success = ""] = text.split(/(?<!age ?[=: ] ?)\b[45]\d\d\b/i);
-  const isOfSuccess = isInForce(CACHE_CONTROL_OF_SUCCESS_ONLY, edition) && MAX_AGE.test(success);
+  const isOfSuccess = MAX_AGE.test(success);
   return NEVER_REUSED.test(isOfSuccess ? success : text);
 }
 

@@ -5,10 +5,10 @@ import { gradeChanged } from "../../../fixtures/design-sheet.ts";
 import { loadSystem } from "../../authoring/open/load-system.ts";
 
 /** What an operation's check finds in our answer, once these lines stand in for ours. */
-function findings(slug: string, id: string, lines: string, edition: number): string[] {
+function findings(slug: string, id: string, lines: string): string[] {
   const others = loadSystem(PACKAGE_ROOT, slug).operations.filter((it) => it.id !== id);
   const api = [...others.map(({ http }) => http), lines].join("\n");
-  const { checks } = gradeChanged(slug, { api }, { edition }).design!;
+  const { checks } = gradeChanged(slug, { api }).design!;
   return checks.find((it) => it.id === `api.${id}`)?.faults.map(({ rule }) => rule) ?? [];
 }
 
@@ -155,15 +155,12 @@ test.for([
   ["uber", "tripState", `${TRIP}\nGET /rides/{id}/receipt -> 200`, []],
   ["uber", "tripState", `${TRIP}\nPOST /rides/{id}/end -> 301`, []],
 ] as const)("%s, %s as %j: kata finds %j", ([slug, id, lines, rules]) => {
-  expect(findings(slug, id, lines, 3)).toEqual(rules);
+  expect(findings(slug, id, lines)).toEqual(rules);
 });
 
 test.for([
-  ["max-age=86400; 404 no-store", 4, ["operation-kept-too-long"]],
-  ["max-age=86400; 404 no-store", 3, []],
-  ["max-age=500, no-cache", 4, []],
-] as const)("a redirect with %s in edition %i gets %j", ([header, edition, rules]) => {
-  expect(findings("url-shortener", "getUrl", `GET /{key} -> 302, ${header}`, edition)).toEqual(
-    rules,
-  );
+  ["max-age=86400; 404 no-store", ["operation-kept-too-long"]],
+  ["max-age=500, no-cache", []],
+] as const)("a redirect with %s gets %j", ([header, rules]) => {
+  expect(findings("url-shortener", "getUrl", `GET /{key} -> 302, ${header}`)).toEqual(rules);
 });

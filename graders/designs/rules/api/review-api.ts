@@ -6,9 +6,6 @@ import { OPERATION } from "../../sheet/api/bind-operations.ts";
 import { isMet } from "../../sheet/api/match-operations.ts";
 import type { ReadApi, ReadOperation } from "../../sheet/api/read-api.ts";
 import type { Signature } from "../../sheet/api/read-signatures.ts";
-import type { Edition } from "../../task/editions/edition.ts";
-import { ONLY_WRITTEN_API_COUNTS } from "../../task/editions/behavior-changes.ts";
-import { isInForce } from "../../task/editions/editions.ts";
 import type { Operation } from "../../task/system.ts";
 import { diagnosticOf } from "../../text/diagnostic.ts";
 import { inEveryFrontEnd, type Message } from "../../text/message.ts";
@@ -119,7 +116,7 @@ function computeReview(api: ReadApi): ApiReview {
   const unbound = signatures.filter((it) => !bindings.some(({ written }) => written === it));
   const operations = oncePerField(bindings.map((it) => reviewOperation(it, unbound, api)));
   const verdict = apiVerdict(
-    operations.map((it) => verdictOf(it, api.edition)),
+    operations.map((it) => verdictOf(it)),
     unused,
     [...remarks, ...unreadAnswers(api)],
   );
@@ -157,10 +154,9 @@ function reviewOperation(
   api: ReadApi,
 ): OperationReview {
   const { operation, written, candidates, rivals, matches, isOptional, isElsewhere } = read;
-  const isScored = operation.required && isInForce(ONLY_WRITTEN_API_COUNTS, api.edition);
   const review = (findings: readonly DraftFinding[]): OperationReview => ({
     ...read,
-    findings: isScored ? findings.map(withCostStated) : findings,
+    findings: operation.required ? findings.map(withCostStated) : findings,
   });
   if (!isChecked(operation) || isElsewhere) return review([]);
   if (written === undefined) return review(askWhichLine(operation, candidates, api));
@@ -217,31 +213,27 @@ function askWhichLine(
   return [{ rule: "ask-unshown-operation", params, choices, ifNone }];
 }
 
-function verdictOf(
-  { operation, written, matches, findings, isOptional, isElsewhere }: OperationReview,
-  edition: Edition,
-): OperationVerdict {
+function verdictOf({
+  operation,
+  written,
+  matches,
+  findings,
+  isOptional,
+  isElsewhere,
+}: OperationReview): OperationVerdict {
   const { id, label, required, needs } = operation;
-  const isTakenOnTrust = !isInForce(ONLY_WRITTEN_API_COUNTS, edition);
   const unshown = isElsewhere
     ? [OPERATION]
     : matches.filter((it) => it.isElsewhere).map(({ role }) => role.name);
   const diagnostics = findings.map(diagnosticOf);
-  for (const role of isTakenOnTrust || isOptional ? [] : unshown)
+  for (const role of isOptional ? [] : unshown)
     diagnostics.push({ rule: "api-answer-earns-nothing", params: { role } });
   const base = { id, label, required, lookedFor: lookedFor(operation) };
-  if (written === undefined)
-    return { ...base, credit: Number(isElsewhere && isTakenOnTrust), lacking: [], diagnostics };
-  const wanted = needs.filter((need) => isInForce(need, edition));
-  const unmet = wanted.filter((need) => !isMet(written, need)).map(({ say }) => say);
-  const missing = isOptional
-    ? []
-    : matches.filter((it) => it.field === undefined && !(it.isElsewhere && isTakenOnTrust));
+  if (written === undefined) return { ...base, credit: 0, lacking: [], diagnostics };
+  const unmet = needs.filter((need) => !isMet(written, need)).map(({ say }) => say);
+  const missing = isOptional ? [] : matches.filter((it) => it.field === undefined);
   const share = (matches.length - missing.length) / matches.length;
-  const forFields = matches.length === 0 ? 1 : NAME_CREDIT + (1 - NAME_CREDIT) * share;
-  const forNeeds = 1 - (edition.thresholds.needsShare * unmet.length) / Math.max(1, wanted.length);
-  const credit = Math.min(forFields, forNeeds);
-  const costsPoints = forNeeds < 1;
+  const credit = matches.length === 0 ? 1 : NAME_CREDIT + (1 - NAME_CREDIT) * share;
   return {
     ...base,
     credit: diagnostics.length === 0 ? credit : Math.min(credit, MAX_REFUSED_CREDIT),
@@ -252,14 +244,14 @@ function verdictOf(
         ? []
         : { role: role.name, field: field.name, isAssumed },
     ),
-    lacking: costsPoints ? unmet : missing.map(({ role }) => `the ${role.name}`),
+    lacking: missing.map(({ role }) => `the ${role.name}`),
     diagnostics: [
       ...diagnostics,
       ...(unmet.length === 0
         ? []
         : [
             {
-              rule: costsPoints ? "operation-incomplete" : "operation-may-lack",
+              rule: "operation-may-lack",
               params: { needs: unmet },
             } as const,
           ]),

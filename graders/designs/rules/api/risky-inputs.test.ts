@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import { answered, objectionsTo, reviewOf } from "../../../fixtures/api-review.ts";
-import { type Changes, gradeChanged } from "../../../fixtures/design-sheet.ts";
+import { type Changes, gradeAsking } from "../../../fixtures/design-sheet.ts";
 
 const PAY = "POST /payments {idempotencyKey, orderId, amount";
 const STAY = "GET /search?city=&cursor=";
@@ -137,7 +137,7 @@ test("a field is asked about if the data model says that it holds the sender", (
 
 test("an answer that relies on a token needs a token in the API", () => {
   const faults = (changes: Changes) =>
-    gradeChanged("payments", changes, { edition: 3 }).design?.checks.find(
+    gradeAsking("payments", { ...changes, questions: "card: a" }).design.checks.find(
       ({ id }) => id === "question.card",
     )?.faults;
   expect(faults({})).toEqual([]);

@@ -14,7 +14,7 @@ export interface InputPattern {
   /** Ambiguous names, which the candidate is asked about. */
   readonly possible: RegExp;
   /**
-   * Names that could mean either answer, which kata asks about from edition 5 on. They are matched
+   * Names that could mean either answer, which kata asks about. They are matched
    * without removing plurals, since `rooms` may be a count but `room` is not.
    */
   readonly vague?: RegExp;

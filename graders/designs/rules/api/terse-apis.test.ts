@@ -49,21 +49,13 @@ describe.for([
   });
 });
 
-test("what is said to be elsewhere costs nothing, and is listed as not checked", () => {
+test("what is said to be elsewhere earns nothing, and does not do for a key that the steps rely on", () => {
   const ours = loadSystem(PACKAGE_ROOT, "twitter").operations.map(({ http }) => http);
   const terse = ours.join("\n").replace("{clientId, ", "{");
-  const { api, design } = gradeChanged(
-    "twitter",
-    {
-      api: `${terse}\n// postTweet: the idempotency key is elsewhere`,
-    },
-    { edition: 3 },
-  );
-  expect([api.points, design?.missedGates]).toEqual([10, []]);
-  expect(design?.notChecked).toContainEqual({
-    rule: "api-answer-not-checked",
-    params: { label: "Post a tweet", role: "idempotency key" },
+  const { api, design } = gradeChanged("twitter", {
+    api: `${terse}\n// postTweet: the idempotency key is elsewhere`,
   });
+  expect([api.points, design?.missedGates]).toEqual([9, ["api.postTweet"]]);
 });
 
 test("answers alone are no API", () => {

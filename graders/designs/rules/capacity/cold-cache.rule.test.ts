@@ -28,12 +28,6 @@ test.each<ToyCase>([
     { ...cached(180_000), putTask: { rate: "11000 / second" } },
     [],
   ],
-  [
-    "the second edition, at 10% + 176,000 ÷ 90,000",
-    { ...cached(320_000), edition: 2 },
-    overloadedAt(2.056),
-  ],
-  ["the second edition, at 199%", { ...cached(310_000), edition: 2 }, []],
 ])("%s", (_, toy, expected) => {
   expect(findingsIn(judgeToy(toy), "coldCache")).toMatchObject(expected);
 });

@@ -33,7 +33,6 @@ const MESSAGES = {
 export const COLD_CACHE_RULE: Rule<typeof MESSAGES> = {
   title: "The design survives an empty cache",
   topic: "failover",
-  since: 1,
   stage: "load",
   check: checkColdCaches,
   messages: MESSAGES,

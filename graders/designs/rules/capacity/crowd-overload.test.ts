@@ -24,13 +24,12 @@ test.for<[string, string, string, string[]]>([
   expect(blockingFindings("online-auction", [[from, to]])).toEqual(rules);
 });
 
-test("pushing every price overloads the servers, from the fourth edition on", () => {
+test("pushing every price overloads the servers", () => {
   const edits: [string, string][] = [
     [TIMED, PUSH],
     ["Stream servers | service  |", "Stream servers | service | 84"],
   ];
   expect(blockingFindings("online-auction", edits)).toEqual(["too-many-pushes"]);
-  expect(blockingFindings("online-auction", edits, 3)).toEqual([]);
 });
 
 test("of two pushes to watchers, only the less frequent is taken to reach them all", () => {

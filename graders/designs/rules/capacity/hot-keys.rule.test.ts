@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import { judgeChanged } from "../../../fixtures/design-sheet.ts";
-import { costsPoints, fails, findingsIn } from "../../../fixtures/findings.ts";
+import { fails, findingsIn } from "../../../fixtures/findings.ts";
 import { CACHED_READ, judgeToy, type ToyCase } from "../../../fixtures/toy-design.ts";
 
 const hot = (request: "put" | "get", perSecond: number, more = {}) => {
@@ -30,16 +30,6 @@ test.each<ToyCase>([
   [
     "201 salted writes that need one order",
     { ...hot("put", 201, { isOrdered: true }), ...SALTED },
-    [fails("hot-key-writes")],
-  ],
-  [
-    "401 writes, in the first edition",
-    { ...hot("put", 401), edition: 1 },
-    [costsPoints("hot-key-writes")],
-  ],
-  [
-    "401 vital writes, in the first edition",
-    { ...hot("put", 401, { isVital: true }), edition: 1 },
     [fails("hot-key-writes")],
   ],
   ["4,000 reads behind a CDN", { ...hot("get", 4_000), ...KV, get: viaCdn("1s") }, []],
@@ -76,11 +66,10 @@ test.each<ToyCase>([
 
 // Nine servers take 45,000 requests. With the puts and the calls, 44,000 gets make 47,250.
 test.each([
-  [44_000, 2, [fails("overloaded-by-hot-key", { box: "API", share: expect.closeTo(1.05) })]],
-  [41_000, 2, []],
-  [44_000, 1, []],
-])("the servers on the way of %i reads, in edition %i", (perSecond, edition, expected) => {
-  const verdict = judgeToy({ ...hot("get", perSecond), edition });
+  [44_000, [fails("overloaded-by-hot-key", { box: "API", share: expect.closeTo(1.05) })]],
+  [41_000, []],
+])("the servers on the way of %i reads", (perSecond, expected) => {
+  const verdict = judgeToy({ ...hot("get", perSecond) });
   expect(findingsIn(verdict, "hotKey")).toMatchObject(expected);
 });
 

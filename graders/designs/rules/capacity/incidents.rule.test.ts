@@ -71,12 +71,10 @@ describe("a database that stalls", () => {
     expect(findingsAt(vital.gradeText(text).design!, "incident.test")).toEqual([]);
   });
 
-  test.for([{ skipsIncidents: true }, { edition: 2 }])("with %o, it is not played", (options) => {
-    const { reached, design } = vital.grade(policy("retries=3"), options);
+  test("with skipsIncidents, it is not played", () => {
+    const { reached, design } = vital.grade(policy("retries=3"), { skipsIncidents: true });
     expect(reached).toBe(true);
-    expect(design!.notChecked.some(({ rule }) => rule === NOT_CHECKED.rule)).toBe(
-      "skipsIncidents" in options,
-    );
+    expect(design!.notChecked.some(({ rule }) => rule === NOT_CHECKED.rule)).toBe(true);
   });
 
   test("the sheet states the incident and its limits", () => {
@@ -151,31 +149,6 @@ test("kata does not ask where no policy changes the outcome", () => {
   ]);
 });
 
-test("a size that kata has chosen gets a question, and no blame", () => {
-  const system = withIncident(
-    "twitter",
-    {
-      event: "consumers-stop",
-      recoversWithin: "50 * second",
-      mayLose: 0,
-    },
-    3,
-  );
-  const unsized = system.answerText.replace(
-    /^(\| (?!box|-)[^|]+\| (?:worker|queue|cache) +\|)[^|]*\|[^|]*\|[^|]*\|/gm,
-    "$1 | | |",
-  );
-  const sized = unsized.replace(
-    /^\| Feed cache .*/m,
-    system.answerText
-      .match(/^\| Feed cache .*/m)![0]
-      .replace(/\| (\d+) /, (_, n) => `| ${2 * Number(n)} `),
-  );
-  expect(findingsAt(system.gradeText(sized).design!, "incident.test")).toMatchObject([
-    { rule: "incident-needs-size", params: { box: "Fan-out" } },
-  ]);
-});
-
 test("a design without the part that the event strikes has nothing to fear", () => {
   const { design } = withIncident("url-shortener", {
     event: "reconnect",
@@ -225,22 +198,13 @@ test("a flood gets one question, and either answer settles the verdict", () => {
   ]);
 });
 
-test("an incident earns a tick only if it has struck, and on the author's own sizes", () => {
+test("an incident earns a tick only if it has struck", () => {
   const ticks = (system: ReturnType<typeof withIncident>, text: string) =>
     withstoodEvents(system.gradeText(text), system.calculate());
   const limits = { recoversWithin: "10 * minute", mayLose: 0 };
-  const struck = withIncident("twitter", { ...limits, event: "consumers-stop" }, 3);
-  const unsized = struck.answerText.replace(
-    /^(\| Follows DB +\| \w+ +\|)[^|]*\|[^|]*\|[^|]*\|/m,
-    "$1 | | |",
-  );
+  const struck = withIncident("twitter", { ...limits, event: "consumers-stop" });
   expect(ticks(struck, struck.answerText)).toContain("Trouble");
-  expect(struck.gradeText(unsized)).toMatchObject({
-    reached: true,
-    design: { sizedByKata: ["Follows DB"] },
-  });
-  expect(ticks(struck, unsized)).not.toContain("Trouble");
-  const spared = withIncident("twitter", { ...limits, event: "reconnect" }, 3);
+  const spared = withIncident("twitter", { ...limits, event: "reconnect" });
   expect(ticks(spared, spared.answerText)).not.toContain("Trouble");
 });
 

@@ -1,7 +1,5 @@
-import { boxesToSize } from "../../calculate/boxes-to-size.ts";
 import type { Calculation } from "../../calculate/calculation.ts";
 import { attackWith } from "../../design/assumption.ts";
-import { isSized } from "../../design/design.ts";
 import { policyEdits, policyLine } from "../../design/stated-policy.ts";
 import { isLeftOut, taskIncident } from "../../incidents/incident.ts";
 import { type Cause, wordCause, causeText } from "../../incidents/incident-messages.ts";
@@ -11,7 +9,7 @@ import { choicesFor, type PolicyTopic } from "../../incidents/policy-choices.ts"
 import { formatQuantity } from "../../quantity/format-quantity.ts";
 import type { TaskIncident } from "../../task/incident.ts";
 import { printPolicy } from "../../task/policy-attributes.ts";
-import { type Diagnostic } from "../../text/diagnostic.ts";
+import type { Diagnostic } from "../../text/diagnostic.ts";
 import { inNotation, type Message } from "../../text/message.ts";
 import { ask } from "../ask.ts";
 import type { Check, Finding } from "../check.ts";
@@ -100,24 +98,11 @@ const MESSAGES = {
     }),
     examples: [{ topic: "strain" }, { topic: "queues" }, { topic: "quota" }],
   }),
-  "incident-needs-size": defineMessage({
-    word: (p: { box: string; isServer: boolean }): Message => ({
-      what: p.isServer
-        ? `The outcome depends on the size of ${p.box}. How many machines does it have?`
-        : `The outcome depends on the size of ${p.box}. How many shards does it have, and how many replicas of each?`,
-      lesson: "sizing",
-    }),
-    examples: [
-      { box: "Workers", isServer: true },
-      { box: "DB", isServer: false },
-    ],
-  }),
 };
 
 export const INCIDENTS_RULE: Rule<typeof MESSAGES> = {
   title: "The design recovers from the problem's incidents",
   topic: "failover",
-  since: 3,
   stage: "incidents",
   check: checkIncidents,
   messages: MESSAGES,
@@ -138,13 +123,12 @@ export const INCIDENTS_RULE: Rule<typeof MESSAGES> = {
   },
 };
 
-/** Simulates the design problem's incidents. Returns no checks until the design is sized and handles the normal peak. */
+/** Simulates the design problem's incidents. Returns no checks until the design handles the normal peak. */
 function checkIncidents(calculation: Calculation): Check[] {
   const { blueprint } = calculation;
   const incidents = Object.entries(blueprint.task.incidents ?? {});
   if (incidents.length === 0) return [];
-  if (!boxesToSize(calculation).every(isSized) || overloadsAtPeak(calculation).length > 0)
-    return [];
+  if (overloadsAtPeak(calculation).length > 0) return [];
   const checks: Check[] = [];
   for (const [id, definition] of incidents) {
     if (isLeftOut(blueprint, definition)) continue;
@@ -180,11 +164,6 @@ function findingsOf(
     return [{ ...policyQuestion(calculation, verdict.topic), isGate: isVital }];
   if (verdict.kind === "needsAttribute")
     return [{ ...ask(verdict.step, verdict.attribute), isGate: isVital }];
-  if (verdict.kind === "needsSize") {
-    const { name: box, line } = verdict.box;
-    const params = { box, isServer: verdict.box.capacity.role !== "store" };
-    return [{ rule: "incident-needs-size", params, isGate: isVital, isQuestion: true, line, box }];
-  }
   return verdict.kind === "missed" ? [missOf(calculation, definition, verdict.result)] : [];
 }
 

@@ -1,27 +1,23 @@
 import { expect, test } from "vitest";
-import { asksFor, costsPoints, fails, findingsIn } from "../../../fixtures/findings.ts";
+import { asksFor, fails, findingsIn } from "../../../fixtures/findings.ts";
 import { judgeToy } from "../../../fixtures/toy-design.ts";
 
 // 40 ms to the user, 5.2 ms in API at 4.7% of its capacity, and 5.6 ms in DB at 11%.
 test.each([
-  [51, 2, []],
-  [50, 2, [fails("request-too-slow", { request: "get", ms: 51, limitMs: 50, box: "DB" })]],
-  [26, 1, [costsPoints("request-too-slow")]],
-  [25, 1, [fails("request-too-slow")]],
-])("a request of 51 ms, where %i are allowed, in edition %i", (limitMs, edition, expected) => {
-  const verdict = judgeToy({ getTask: { maxLatency: `${limitMs / 1_000} * second` }, edition });
+  [51, []],
+  [50, [fails("request-too-slow", { request: "get", ms: 51, limitMs: 50, box: "DB" })]],
+])("a request of 51 ms, where %i are allowed", (limitMs, expected) => {
+  const verdict = judgeToy({ getTask: { maxLatency: `${limitMs / 1_000} * second` } });
   expect(findingsIn(verdict, "latency")).toMatchObject(expected);
 });
 
 test.each([
-  [10, 2, []],
-  [11, 2, [fails("polls-too-seldom", { request: "get", delaySeconds: 11, limitSeconds: 10 })]],
-  [20, 1, [costsPoints("polls-too-seldom")]],
-  [21, 1, [fails("polls-too-seldom")]],
-])("a poll every %i s, where 10 are allowed, in edition %i", (seconds, edition, expected) => {
+  [10, []],
+  [11, [fails("polls-too-seldom", { request: "get", delaySeconds: 11, limitSeconds: 10 })]],
+])("a poll every %i s, where 10 are allowed", (seconds, expected) => {
   const getTask = { devices: { count: 9, wokenBy: "put", maxDelay: "10 * second" } };
   const get = `loop every ${seconds}s\nClient->>API: get\nAPI->>DB: read rows\nend`;
-  expect(findingsIn(judgeToy({ getTask, get, edition }), "latency")).toMatchObject(expected);
+  expect(findingsIn(judgeToy({ getTask, get }), "latency")).toMatchObject(expected);
 });
 
 test.each([
@@ -51,14 +47,13 @@ test.each([1, 100_000])(
 
 // The request takes about 51 ms, and four more rounds in DB would add about 20 ms.
 test.each([
-  ["MGET rows", 100, 5, false],
-  ["read rows from parallel readers", 100, 5, false],
-  ["MGET rows", 60, 5, true],
-  ["MGET rows", 100, 4, true],
-])("`%s` for 100 rows within %i ms, in edition %i, is on trust: %s", (step, ms, edition, is) => {
+  ["MGET rows", 100, false],
+  ["read rows from parallel readers", 100, false],
+  ["MGET rows", 60, true],
+])("`%s` for 100 rows within %i ms, is on trust: %s", (step, ms, is) => {
   const ways = [{ "read rows": 100 }];
   const getTask = { rate: "0.01 / second", maxLatency: `${ms} * ms`, ways };
-  const verdict = judgeToy({ getTask, get: `API->>DB: ${step}`, edition });
+  const verdict = judgeToy({ getTask, get: `API->>DB: ${step}` });
   expect(findingsIn(verdict, "latency")).toEqual([]);
   expect(verdict.notChecked.some(({ rule }) => rule === "readers-not-checked")).toBe(is);
 });

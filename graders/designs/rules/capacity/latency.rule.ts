@@ -8,8 +8,6 @@ import { regionTripsOf } from "../../calculate/regions.ts";
 import { pollSeconds } from "../../calculate/usual-rate.ts";
 import { type Box, isAwaited, type Step } from "../../design/design.ts";
 import { CALLS_PER_REQUEST } from "../../task/capacities.ts";
-import { TRUSTS_ONLY_NEEDED_READERS } from "../../task/editions/behavior-changes.ts";
-import { isInForce } from "../../task/editions/editions.ts";
 import { duration, seconds } from "../../quantity/figures.ts";
 import { spokenCount } from "../../quantity/spoken-figures.ts";
 import { sum } from "../../quantity/score.ts";
@@ -101,7 +99,6 @@ const MESSAGES = {
 export const LATENCY_RULE: Rule<typeof MESSAGES> = {
   title: "Each request is answered in time",
   topic: "load",
-  since: 1,
   stage: "load",
   check: checkLatency,
   takesOnTrust: uncheckedReaders,
@@ -145,7 +142,7 @@ export function checkLatency(calculation: Calculation): Check {
       {
         rule: "polls-too-seldom",
         params,
-        isGate: seconds > blueprint.edition.thresholds.latency * limit,
+        isGate: true,
         line,
       },
     ];
@@ -180,7 +177,7 @@ function slowRequest(
     ...(ms - delayMs <= limitMs && { delayMs }),
   };
   const finding = { rule: "request-too-slow", params, line } as const;
-  const isGate = ms > blueprint.edition.thresholds.latency * limitMs;
+  const isGate = ms > limitMs;
   const tails = waits.filter(
     ({ step, tailMs }) => tailMs > 0 && remediesOf(blueprint, step).length === 0,
   );
@@ -224,8 +221,7 @@ function hasTimeForRounds(
   reads: readonly Step[],
   latency: Latency | undefined,
 ): boolean {
-  if (latency === undefined || !isInForce(TRUSTS_ONLY_NEEDED_READERS, blueprint.edition))
-    return false;
+  if (latency === undefined) return false;
   const extraMs = reads.map((step) => {
     const wait = latency.waits.find((it) => it.step === step);
     const rounds = Math.ceil(blueprint.countOf(route, step) / CALLS_PER_REQUEST);

@@ -41,13 +41,12 @@ test("a cache that alone holds Twitter's feeds needs replicas", () => {
   ]);
 });
 
-test("vital data that no request writes needs replicas, from the third edition on", () => {
-  const lossesIn = (edition: number) => {
+test("vital data that no request writes needs replicas", () => {
+  const lossesIn = () => {
     const boxes = "| Chats DB | sql | | 100 | 1 | chatID |";
-    return findingsIn(gradeChanged("whatsapp", { boxes }, { edition }).design!, "machine");
+    return findingsIn(gradeChanged("whatsapp", { boxes }).design!, "machine");
   };
-  expect(lossesIn(3)).toMatchObject([
+  expect(lossesIn()).toMatchObject([
     fails("single-machine-loses-data", { box: "Chats DB", data: "members" }),
   ]);
-  expect(lossesIn(2)).toEqual([]);
 });

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import { judgeChanged } from "../../../fixtures/design-sheet.ts";
-import { costsPoints, fails, findingsIn } from "../../../fixtures/findings.ts";
+import { fails, findingsIn } from "../../../fixtures/findings.ts";
 import { judged } from "../../../fixtures/regional-design.ts";
 
 test.each([
@@ -21,7 +21,6 @@ test.each([
     {},
     [fails("overloaded-without-region", { box: "API", share: expect.closeTo(1.05) })],
   ],
-  [{ machines: 3, edition: 1 }, {}, [costsPoints("overloaded-without-region")]],
 ])("%o, given %o", (design, promises, expected) => {
   expect(findingsIn(judged(design, promises), "region")).toMatchObject(expected);
 });

@@ -69,7 +69,6 @@ const MESSAGES = {
 export const LOST_ZONE_RULE: Rule<typeof MESSAGES> = {
   title: "The design survives the loss of an availability zone",
   topic: "failover",
-  since: 1,
   stage: "load",
   check: checkZoneLoss,
   messages: MESSAGES,

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import { gradeChanged, judgeChanged } from "../../../fixtures/design-sheet.ts";
-import { costsPoints, fails, findingsIn } from "../../../fixtures/findings.ts";
+import { fails, findingsIn } from "../../../fixtures/findings.ts";
 import { CACHED_READ, judgeToy, type ToyCase } from "../../../fixtures/toy-design.ts";
 
 /** Two servers take 10,000 requests a second. Each call to DB adds a twentieth of a request. */
@@ -27,16 +27,6 @@ test.each<ToyCase>([
         machines: 2,
       }),
     ],
-  ],
-  [
-    "servers at 105%, in the first edition",
-    { ...twoServers(9_000), edition: 1 },
-    [costsPoints("box-overloaded")],
-  ],
-  [
-    "servers at 210%, in the first edition",
-    { ...twoServers(19_000), edition: 1 },
-    [fails("box-overloaded")],
   ],
   [
     "a database at 100% from reads, and 10% from writes",
@@ -92,11 +82,10 @@ test("five servers for Twitter's feeds are loaded four to five times over", () =
   ]);
 });
 
-test("a box at 154% fails a sheet, except in the first edition", () => {
+test("a box at 154% fails a sheet", () => {
   const changes = { boxes: "| Tweet service | service | 4 |" };
-  const passesIn = (edition: number) => gradeChanged("twitter", changes, { edition }).reached;
   expect(findingsIn(judgeChanged("twitter", changes), "peak")).toMatchObject([
     fails("box-overloaded", { box: "Tweet service" }),
   ]);
-  expect([passesIn(1), passesIn(2)]).toEqual([true, false]);
+  expect(gradeChanged("twitter", changes).reached).toBe(false);
 });

@@ -62,7 +62,6 @@ const MESSAGES = {
 export const PEAK_RULE: Rule<typeof MESSAGES> = {
   title: "Each box carries the peak",
   topic: "load",
-  since: 1,
   stage: "load",
   check: checkPeak,
   takesOnTrust: callsAfterFailures,
@@ -90,10 +89,9 @@ export const PEAK_RULE: Rule<typeof MESSAGES> = {
 
 /** Checks that in the busiest hour each box and provider can handle its load, and each store can hold its data. */
 export function checkPeak(calculation: Calculation): Check {
-  const { overload } = calculation.blueprint.edition.thresholds;
   const overloads = overloadsAtPeak(calculation).map((it) => ({
     ...overloadFinding("box-overloaded", it),
-    isGate: it.use.share > overload,
+    isGate: true,
   }));
   const isReported = ({ box = "", note }: Finding): boolean =>
     note?.rule === "needs-fewer-broadcasts" && floodedBoxes(calculation.blueprint).has(box);
@@ -122,7 +120,7 @@ function storageFindings({ blueprint, sizes }: Calculation): Finding[] {
       {
         rule: "store-full",
         params,
-        isGate: bytes > blueprint.edition.thresholds.overload * room,
+        isGate: true,
         line: box.line,
         box: box.name,
       },

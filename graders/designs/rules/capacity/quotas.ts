@@ -52,7 +52,7 @@ export function quotaFindings(blueprint: Blueprint): Finding[] {
     findings.push({
       rule: "provider-overloaded",
       params: { box, perSecond, limit },
-      isGate: perSecond > blueprint.edition.thresholds.overload * limit,
+      isGate: perSecond > limit,
       line: first.line,
       box,
     });

@@ -57,7 +57,6 @@ const MESSAGES = {
 export const REGION_LAG_RULE: Rule<typeof MESSAGES> = {
   title: "Regions agree although replication lags",
   topic: "race",
-  since: 1,
   stage: "load",
   check: checkRegionLag,
   messages: MESSAGES,

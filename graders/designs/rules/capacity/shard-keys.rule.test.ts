@@ -34,11 +34,6 @@ test.each<ToyCase>([
     [fails("read-of-all-shards")],
   ],
   [
-    "the same in the first edition",
-    { ...sharded(5, "rowID"), ...CORE, edition: 1 },
-    [costsPoints("read-of-all-shards")],
-  ],
-  [
     "a read of all shards that no key avoids",
     { ...sharded(5, "rowID"), rows: { shardKeys: { rowID: shardKeys.rowID } } },
     [],
@@ -90,7 +85,7 @@ test("a cache's partition key is judged if the sheet states one", () => {
 });
 
 test.each([
-  ["", [asksFor("knows", "ask-key-known"), asksFor("knows", "ask-key-known")]],
+  ["", Array.from({ length: 3 }, () => asksFor("knows", "ask-key-known"))],
   ["knows=rowID", []],
   ["where=row_id:?", []],
   ["knows=none", [fails("box-overloaded"), fails("read-of-all-shards")]],
@@ -101,7 +96,7 @@ test.each([
     const toy = { ...sharded(9, "rowID"), ...CORE, getTask: { rate: "100000 / second" }, get };
     const box = `${toy.box}\nAPI | service | 60\nSearch | cache | | 2 | 2`;
     const put = "API->>DB: write rows\nAPI->>Search: write ids";
-    expect(gatesOf({ ...toy, box, put, edition: 3 })).toMatchObject(expected);
+    expect(gatesOf({ ...toy, box, put })).toMatchObject(expected);
   },
 );
 

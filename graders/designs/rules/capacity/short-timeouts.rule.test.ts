@@ -19,7 +19,6 @@ test.each<ToyCase>([
     { get: "API->>Bank: call [timeout=1s, fail=fallback]" },
     tooShort("Bank", 2_000),
   ],
-  ["in the second edition", { get: "API->>Bank: call [timeout=1s]", edition: 2 }, []],
   ["on a third party of unknown speed", { get: "API->>Bank: call other [timeout=20ms]" }, []],
   ["of 1 ms on a database", { get: "API->>DB: read settings [timeout=1ms]" }, tooShort("DB", 5)],
   [

@@ -45,7 +45,6 @@ const MESSAGES = {
 export const SHORT_TIMEOUTS_RULE: Rule<typeof MESSAGES> = {
   title: "A timeout leaves its step time to succeed",
   topic: "failover",
-  since: 3,
   stage: "request",
   find: shortTimeouts,
   messages: MESSAGES,

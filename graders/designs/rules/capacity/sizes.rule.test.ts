@@ -7,12 +7,10 @@ const rows = { shardKeys: { userID: {}, adID: {} } };
 const choices = [{ data: "rows", keys: ["adID", "userID"] }];
 
 test.each([
-  // The database costs more, so kata sizes the service.
   ["API | service", []],
-  // The service has a size, and kata asks for no second one.
   ["DB | sql", []],
-  ["DB | sql | | 2", [asks("copies-missing", { box: "DB" })]],
-  ["DB | sql | | 2 | 3", [asks("shard-key-missing", { box: "DB", choices })]],
+  ["DB | sql | | 2", [asks("ask-partition-keys")]],
+  ["DB | sql | | 2 | 3", [asks("ask-partition-keys")]],
   ["DB | sql | | 2 | 3 | userID", []],
   ["DB | sql | | 1 | 3", []],
   // Neither the busiest service nor a store of the task's data.
@@ -20,7 +18,7 @@ test.each([
   ["Redis | cache", []],
 ])("%s", (box, expected) => {
   const put = "API->>DB: write rows\nAPI->>Worker: notify\nWorker->>Redis: write log";
-  expect(findingsIn(judgeToy({ rows, box, put, edition: 3 }), "sizes")).toMatchObject(expected);
+  expect(findingsIn(judgeToy({ rows, box, put }), "sizes")).toMatchObject(expected);
 });
 
 test("a search index needs no key, since it splits by document", () => {
@@ -37,39 +35,18 @@ test("a key that fits none of a store's data is asked about", () => {
   ]);
 });
 
-test.each([
-  ["twitter", "Tweets DB"],
-  ["netflix", "Transcoder"],
-  ["payments", "Payment service"],
-])("of %s, only the costliest box is asked for: %s", (slug, box) => {
-  const faults = findingsIn(judgeChanged(slug, { isUnsized: true }, 3), "sizes");
-  expect(faults.map(({ params }) => params)).toMatchObject([{ box }]);
-});
-
-test("a costly service is not asked for once another box has a size", () => {
-  const boxes = "| Ledger DB | sql | | 1 | 3 | |";
-  expect(findingsIn(judgeChanged("payments", { boxes, isUnsized: true }, 3), "sizes")).toEqual([]);
-});
-
 test("a store that kata gives several shards still needs a partition key", () => {
   const boxes = "| Tweets DB | kv | | 120 | 3 | tweetID |\n| Follows DB | sql | | | | |";
-  expect(findingsIn(judgeChanged("twitter", { boxes, isUnsized: true }, 3), "sizes")).toMatchObject(
-    [asks("shard-key-missing", { box: "Follows DB" })],
-  );
+  expect(findingsIn(judgeChanged("twitter", { boxes, isUnsized: true }), "sizes")).toMatchObject([
+    asks("ask-partition-keys"),
+  ]);
 });
 
-test("a replication factor alone leaves the shards to be asked for", () => {
-  const verdict = judgeChanged(
-    "twitter",
-    {
-      boxes: "| Tweets DB | kv | | | RF=3 | tweetID |",
-      isUnsized: true,
-    },
-    3,
-  );
-  expect(findingsAt(verdict, "sizes")).toContainEqual({
-    rule: "shards-missing",
-    params: { box: "Tweets DB", hasCopies: true },
+test("a replication factor alone leaves the shards to kata", () => {
+  const verdict = judgeChanged("twitter", {
+    boxes: "| Tweets DB | kv | | | RF=3 | tweetID |",
+    isUnsized: true,
   });
+  expect(findingsAt(verdict, "sizes")).toEqual([]);
   expect(findingsAt(verdict, "peak")).toEqual([]);
 });

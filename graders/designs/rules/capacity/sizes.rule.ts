@@ -1,22 +1,16 @@
-import { boxesToSize, hasBudget, mainBoxes } from "../../calculate/boxes-to-size.ts";
-import { type Calculation } from "../../calculate/calculation.ts";
+import { mainBoxes } from "../../calculate/main-boxes.ts";
+import type { Calculation } from "../../calculate/calculation.ts";
 import { keyedData, spreadOf } from "../../calculate/shard-key.ts";
-import { type Box, isSized } from "../../design/design.ts";
+import type { Box } from "../../design/design.ts";
 import type { Diagnostic } from "../../text/diagnostic.ts";
 import type { Message } from "../../text/message.ts";
 import type { Check, Finding } from "../check.ts";
 import { defineMessage, type Rule } from "../rule.ts";
 import { KEY_PROPOSAL_MESSAGES, proposeKeys } from "./propose-keys.ts";
 import { generalKindOf } from "../../task/capacities.ts";
-import { boxSubject } from "../../text/box-subject.ts";
 
 /** The keys that kata can compute for each kind of data in a box. */
 type KeyChoices = readonly { data: string; keys: readonly string[] }[];
-
-const SIZING = {
-  hint: "Divide this box's load by what one machine can handle, or start small and see what happens.",
-  lesson: "sizing",
-} as const;
 
 const SHARD_KEY = {
   hint: "The partition key decides which shard holds a row. A good key spreads the load evenly, and every request that reads a row knows its key.",
@@ -30,32 +24,6 @@ function offered(choices: KeyChoices): string {
 }
 
 const MESSAGES = {
-  "machines-missing": defineMessage({
-    word: (p: { box: string }): Message => ({
-      what: `Of your services and workers, ${boxSubject(p.box, "the")} has the most to do. How many machines does it need?`,
-      ...SIZING,
-    }),
-    examples: [{ box: "API" }],
-  }),
-  "copies-missing": defineMessage({
-    word: (p: { box: string }): Message => ({
-      what: `How many replicas of each shard does ${p.box} keep?`,
-      ...SIZING,
-    }),
-    examples: [{ box: "DB" }],
-  }),
-  "shards-missing": defineMessage({
-    word: (p: { box: string; hasCopies: boolean }): Message => ({
-      what: p.hasCopies
-        ? `How many shards does ${p.box} have?`
-        : `How many shards does ${p.box} have, and how many replicas of each?`,
-      ...SIZING,
-    }),
-    examples: [
-      { box: "DB", hasCopies: true },
-      { box: "DB", hasCopies: false },
-    ],
-  }),
   "shard-key-missing": defineMessage({
     word: (p: { box: string; choices: KeyChoices }): Message => ({
       what: `What is the partition key of ${p.box}? ${offered(p.choices)}`,
@@ -78,14 +46,12 @@ const MESSAGES = {
 export const SIZES_RULE: Rule<typeof MESSAGES> = {
   title: "The boxes that matter are sized",
   topic: "load",
-  since: 1,
   stage: "load",
   check: checkSizes,
   messages: MESSAGES,
   checks: {
     sizes: {
-      tests:
-        "The box that decides the design has a size, and each store with shards a partition key.",
+      tests: "Each store with shards has a partition key.",
       interview: {
         order: 40,
         hint: "Divide the peak load by what one machine can do, and the data by what one holds. The larger number wins.",
@@ -99,30 +65,19 @@ export const SIZES_RULE: Rule<typeof MESSAGES> = {
   },
 };
 
-/** Asks for the missing sizes and partition keys of the main boxes. */
+/** Asks for the missing partition keys of the main boxes. */
 export function checkSizes(calculation: Calculation): Check {
-  const asked = boxesToSize(calculation);
   const faults: Finding[] = [];
   const unkeyed: Box[] = [];
   for (const box of mainBoxes(calculation)) {
-    const size = asked.includes(box) ? sizeQuestion(box) : undefined;
-    const question = size ?? keyQuestion(calculation, box);
+    const question = keyQuestion(calculation, box);
     if (question === undefined) continue;
-    if (hasBudget(calculation) && box.shardKey === "" && box.keyCell !== undefined)
-      unkeyed.push(box);
+    if (box.shardKey === "" && box.keyCell !== undefined) unkeyed.push(box);
     else
       faults.push({ ...question, isGate: true, isQuestion: true, line: box.line, box: box.name });
   }
   faults.push(...proposeKeys(calculation.blueprint, unkeyed));
   return { id: "sizes", label: "Machines, shards and replicas", weight: 0, faults };
-}
-
-function sizeQuestion(box: Box): Diagnostic | undefined {
-  if (isSized(box)) return undefined;
-  const params = { box: box.name };
-  if (box.capacity.role === "logic") return { rule: "machines-missing", params };
-  if (box.shards !== undefined) return { rule: "copies-missing", params };
-  return { rule: "shards-missing", params: { ...params, hasCopies: box.copies !== undefined } };
 }
 
 /** Asks for a missing or unknown partition key, even if kata chose the number of shards. */

@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import { judgeChanged } from "../../../fixtures/design-sheet.ts";
-import { costsPoints, findingsIn } from "../../../fixtures/findings.ts";
 import { judgeToy, type ToyCase } from "../../../fixtures/toy-design.ts";
+import { costsPoints, fails, findingsIn } from "../../../fixtures/findings.ts";
 
 const task = { provider: { latency: "ms", slow: "20 * second" } };
 const WRITE = "API->>DB: write rows";
@@ -40,9 +40,9 @@ test.each<ToyCase>([
 });
 
 test("six servers cannot hold the calls to a slow payment provider", () => {
-  const verdict = judgeChanged("payments", { boxes: "| Payment service | service | 6 |" }, 3);
+  const verdict = judgeChanged("payments", { boxes: "| Payment service | service | 6 |" });
   expect(findingsIn(verdict, "slowProvider")).toMatchObject([
-    costsPoints("overloaded-by-slow-provider", {
+    fails("overloaded-by-slow-provider", {
       machines: 6,
       resource: "waitingCalls",
       amount: expect.closeTo(35_400, -2),

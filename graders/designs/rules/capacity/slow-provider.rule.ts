@@ -32,7 +32,6 @@ const MESSAGES = {
 export const SLOW_PROVIDER_RULE: Rule<typeof MESSAGES> = {
   title: "The design survives a slow provider",
   topic: "failover",
-  since: 1,
   stage: "load",
   check: checkSlowProvider,
   messages: MESSAGES,

@@ -26,7 +26,6 @@ const MESSAGES = {
 export const TIME_KEYS_RULE: Rule<typeof MESSAGES> = {
   title: "No box is partitioned by time",
   topic: "load",
-  since: 1,
   stage: "design",
   check: checkTimeKeys,
   messages: MESSAGES,

@@ -40,9 +40,3 @@ test.for([
   const verdict = judge({ put: `${WRITE} [${attributes}]` });
   expect(findingsIn(verdict, "question.skips")).toMatchObject(expected);
 });
-
-test.for([WRITE, `${WRITE} [skips=logged]`])("edition 4 reads %j, and does not ask", (put) => {
-  const { problems, checks } = judge({ put, edition: 4 });
-  expect(problems).toEqual([]);
-  expect(checks.map(({ id }) => id)).not.toContain("question.skips");
-});

@@ -72,7 +72,7 @@ function tickedOption(
 ): Option | undefined {
   const [letter, ...others] = design.answers.get(id)?.letters ?? [];
   if (letter === undefined || others.length > 0) return undefined;
-  const ticked = task.retiredQuestions?.[id]?.options[LETTERS.indexOf(letter)];
+  const ticked = task.followUpQuestions[id]?.options[LETTERS.indexOf(letter)];
   return options.find(({ text }) => text === ticked?.text);
 }
 

@@ -8,11 +8,6 @@ import { keyIn, routeOf } from "../../design/routes.ts";
 import { secondsOf, attributeValue } from "../../task/attributes.ts";
 import type { Condition, StepCondition } from "../../task/condition.ts";
 import { isHeldTo } from "../../task/held-options.ts";
-import {
-  COMPARES_ANSWERS_WITH_DESIGN,
-  PARTITION_KEY_IMPLIES_ROUTE,
-} from "../../task/editions/behavior-changes.ts";
-import { isInForce } from "../../task/editions/editions.ts";
 import { RUNS } from "../../task/further-attributes.ts";
 import { ask, askAttribute } from "../ask.ts";
 import { type Finding, gate } from "../check.ts";
@@ -67,8 +62,7 @@ function slowRecovery(
   condition: StepCondition,
   step: Step,
 ): Finding | undefined {
-  if (condition.in !== "job" || condition.isAbsent || !isTooSlowToRecover(blueprint, step))
-    return undefined;
+  if (condition.in !== "job" || condition.isAbsent || !isTooSlowToRecover(step)) return undefined;
   const work = blueprint.routes.flatMap(({ task }) => Object.values(task?.doneAfter ?? {}));
   if (step.isDelete === true || !work.includes(stepNameOf(step))) return undefined;
   return gate({ rule: "recovery-too-slow", params: { box: step.from.name } }, step);
@@ -151,17 +145,11 @@ export function fits(
 }
 
 /** An attribute of a step. A stored answer to a retired question is ignored, in favor of what the step does. */
-function valueAt({ task, edition }: Blueprint, step: Step, name: string): string | undefined {
+function valueAt({ task }: Blueprint, step: Step, name: string): string | undefined {
   // `key=same` does not make an increment idempotent, since repeating it changes the value again.
   const { key, mode } = step.attributes;
-  if (
-    name === "key" &&
-    key === "same" &&
-    mode === "add" &&
-    isInForce(COMPARES_ANSWERS_WITH_DESIGN, edition)
-  )
-    return "none";
-  const retired = task.retiredQuestions?.[name];
+  if (name === "key" && key === "same" && mode === "add") return "none";
+  const retired = task.followUpQuestions[name];
   const options = (retired ?? task.questions[name])?.options ?? [];
   const said = options.find(({ saidBy }) => saidBy && hasAttributes(step, saidBy));
   if (retired?.at !== undefined) return said?.id ?? "";
@@ -169,10 +157,8 @@ function valueAt({ task, edition }: Blueprint, step: Step, name: string): string
 }
 
 /** How a step finds its machine. A partition key can say so in place of `route`. */
-function routeAt({ design, edition }: Blueprint, { steps }: Route, step: Step): string | undefined {
-  return isInForce(PARTITION_KEY_IMPLIES_ROUTE, edition)
-    ? routeOf(design, steps, step)
-    : step.attributes.route;
+function routeAt({ design }: Blueprint, { steps }: Route, step: Step): string | undefined {
+  return routeOf(design, steps, step);
 }
 
 /** Whether a write deletes a row, or changes a row that its request has stored before. */

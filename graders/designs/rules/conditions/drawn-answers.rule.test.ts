@@ -1,13 +1,12 @@
 import { expect, test } from "vitest";
 import { blockingFindings } from "../../../fixtures/blocking-findings.ts";
-import { gradeChanged, gradeEdited } from "../../../fixtures/design-sheet.ts";
+import { gradeEdited } from "../../../fixtures/design-sheet.ts";
 import { fails, findingsIn } from "../../../fixtures/findings.ts";
 import { judgeToy, type Toy } from "../../../fixtures/toy-design.ts";
 
 const QUESTION = {
   ask: "How do you count?",
   isVital: true,
-  lastEdition: 3,
   unsupported: "no click is counted",
   options: [
     { id: "guess", text: "By guessing.", consequence: "the count is wrong" },
@@ -27,19 +26,16 @@ const WRITE = "API->>DB: write rows";
 const WRITE_CLICKS = `${WRITE}\nAPI->>DB: write clicks`;
 
 const judge = (toy: Toy, question: object = QUESTION) =>
-  judgeToy({ task: { questions: { count: question } }, edition: 4, ...toy });
+  judgeToy({ task: { followUpQuestions: { count: question } }, ...toy });
 const lacking = (...lacks: string[]) => [fails("scenario-not-handled", { lacks })];
 
-test.for(["", "count: a", "count: b", "count: d", "count: z"])(
-  "the answer %j decides nothing",
-  (answers) => {
-    const drawn = judge({ answers, put: `${WRITE_CLICKS}\nAPI->>DB: read clicks` });
-    expect(findingsIn(drawn, "question.count")).toEqual([]);
-    expect(findingsIn(judge({ answers }), "question.count")).toMatchObject(
-      lacking("a write of clicks and a read of clicks", "a log"),
-    );
-  },
-);
+test.for(["", "count: b", "count: d", "count: z"])("the answer %j decides nothing", (answers) => {
+  const drawn = judge({ answers, put: `${WRITE_CLICKS}\nAPI->>DB: read clicks` });
+  expect(findingsIn(drawn, "question.count")).toEqual([]);
+  expect(findingsIn(judge({ answers }), "question.count")).toMatchObject(
+    lacking("a write of clicks and a read of clicks", "a log"),
+  );
+});
 
 test("half of what an option needs is not enough, and the finding names the other half", () => {
   expect(findingsIn(judge({ put: WRITE_CLICKS }), "question.count")).toMatchObject(
@@ -53,7 +49,7 @@ test.for(["unseen", "put.write-rows"])("vouching with countStep=%s earns nothing
 });
 
 test("a question that cannot be drawn is only a follow-up, with its model answers", () => {
-  const verdict = judge({ answers: "count: a" }, { ...QUESTION, unsupported: undefined });
+  const verdict = judge({ answers: "count: b" }, { ...QUESTION, unsupported: undefined });
   expect(verdict.checks.map(({ id }) => id)).not.toContain("question.count");
   expect(verdict.followUps).toEqual([
     {
@@ -65,14 +61,8 @@ test("a question that cannot be drawn is only a follow-up, with its model answer
   ]);
 });
 
-test("a question that an earlier edition has dropped does not come back", () => {
-  const verdict = judge({}, { ...QUESTION, lastEdition: 2 });
-  expect(verdict.followUps).toBeUndefined();
-  expect(verdict.missedGates).not.toContain("question.count");
-});
-
-test("a pack's question without a last edition is still ticked", () => {
-  const verdict = judge({ answers: "count: a" }, { ...QUESTION, lastEdition: undefined });
+test("the same question under `questions` is ticked", () => {
+  const verdict = judgeToy({ task: { questions: { count: QUESTION } }, answers: "count: a" });
   expect(findingsIn(verdict, "question.count")).toMatchObject([{ rule: "wrong-answer" }]);
 });
 
@@ -90,21 +80,17 @@ test("a step on data whose name kata cannot match is not checked", () => {
   });
 });
 
-test("a step's attributes can give an option, but a stored answer cannot", () => {
-  const gatesWith = (attribute: string) =>
-    gradeEdited(
-      "search-engine",
-      { edits: [["slow=hedge, timeout=150ms, fail=skip", attribute]] },
-      { edition: 4 },
-    ).design!.missedGates;
-  expect(gatesWith("fail=hedge")).toEqual([]);
-  expect(gatesWith("slow=hedge")).toContain("question.slow");
-});
-
-test("an older sheet keeps its ticks, and gets no follow-ups", () => {
-  const { design } = gradeChanged("url-shortener", { questions: "status: a" }, { edition: 3 });
-  expect(design!.missedGates).toEqual(["question.status"]);
-  expect(design!.followUps).toBeUndefined();
+test.for([
+  ["fail=hedge", true],
+  ["slow=hedge", true],
+  ["slow=deadline", true],
+  ["slow=deadline, timeout=5s", false],
+  ["slow=deadline, fail=stop", false],
+  ["slow=wait", false],
+] as const)("a step with [%s] handles a slow shard: %s", ([attributes, isHandled]) => {
+  const edits: [string, string][] = [["timeout=150ms, fail=skip", attributes]];
+  const { missedGates } = gradeEdited("search-engine", { edits }).design!;
+  expect(missedGates.includes("question.slow")).toBe(!isHandled);
 });
 
 test.for([
@@ -153,9 +139,9 @@ test.for([
 ] as const)("messages are sorted by their ID, a %s of type %j", ([id, type, untested]) => {
   const edits: [string, string][] = [
     ["messages(chatID pk, seq pk", `messages(chatID pk, messageID ${type} pk`],
-    ["id=counter", `id=${id}, seq=messageID`],
+    ["id=counter", `id=${id}, seq=messageID, order=server-time`],
   ];
-  const { design } = gradeEdited("whatsapp", { edits }, { edition: 4, skipsIncidents: true });
+  const { design } = gradeEdited("whatsapp", { edits }, { skipsIncidents: true });
   const check = design!.checks.find((it) => it.id === "question.order")!;
   expect([check.faults, check.untested]).toEqual([[], untested]);
 });

@@ -9,8 +9,6 @@ import { columnNamed } from "../../sheet/tables/match-columns.ts";
 import { firstAttributeValue } from "../../task/attributes.ts";
 import type { Condition, FieldCondition } from "../../task/condition.ts";
 import type { Question } from "../../task/design-parts.ts";
-import { ASKS_LOGIC } from "../../task/editions/behavior-changes.ts";
-import { isInForce } from "../../task/editions/editions.ts";
 import { isHeldTo, type Option } from "../../task/held-options.ts";
 import type { Diagnostic } from "../../text/diagnostic.ts";
 import type { Message } from "../../text/message.ts";
@@ -23,7 +21,7 @@ import { isDescriptive } from "../tables/step-columns.ts";
 import { isGuarded } from "../steps/guards.ts";
 import { logicFindings, stepsWithLogic } from "./asked-logic.ts";
 import { anyTrue, hasAttributes, holds, type Truth } from "./conditions.ts";
-import { optionAt, optionSaidBy } from "./said-answers.ts";
+import { isGivenByName, optionAt, optionSaidBy } from "./said-answers.ts";
 import { stepsRaising } from "./task-questions.rule.ts";
 import { hasOwnData, stepsOnOwnData } from "./unrecognized-steps.ts";
 
@@ -72,7 +70,6 @@ const MESSAGES = {
 export const DRAWN_ANSWERS_RULE: Rule<typeof MESSAGES> = {
   title: "The drawing answers the problem's questions",
   topic: "task",
-  since: 4,
   statement: "Your steps, tables and API must show how the design works.",
   stage: "sheet",
   check: ({ calculation }) => checkAnswers(calculation.blueprint),
@@ -91,7 +88,7 @@ type Support = Truth | "unclear";
  * they are about and the step that raises them.
  */
 export function questionsRaisedBy(blueprint: Blueprint): [string, Question][] {
-  return Object.entries(blueprint.task.retiredQuestions ?? {}).filter(
+  return Object.entries(blueprint.task.followUpQuestions).filter(
     ([, question]) =>
       !blueprint.sketched.includes(question.about ?? "") &&
       (question.at === undefined || stepsRaising(blueprint, question).length > 0),
@@ -119,10 +116,9 @@ function checkAnswers(blueprint: Blueprint): Check[] {
 }
 
 /** A failed check for each retired question to which the worksheet still states a wrong answer. */
-function checkStatedMistakes({ task, steps, design, edition }: Blueprint): Check[] {
-  if (!isInForce(ASKS_LOGIC, edition)) return [];
+function checkStatedMistakes({ task, steps, design }: Blueprint): Check[] {
   const checks: Check[] = [];
-  for (const [id, question] of Object.entries(task.retiredQuestions ?? {})) {
+  for (const [id, question] of Object.entries(task.followUpQuestions)) {
     const mistake = statedMistake(id, question, steps, design.answers);
     if (mistake === undefined) continue;
     const { line, ...params } = mistake;
@@ -156,8 +152,10 @@ function checkQuestion(blueprint: Blueprint, id: string, question: Question): Ch
   const withPolicy = steps.map((it) => ({ ...it, attributes: { ...policy, ...it.attributes } }));
   const supports: Support[] = [];
   const lacks = new Set<string>();
-  for (const { consequence, saidBy, needs } of stated ? [stated.option] : question.options) {
+  for (const option of stated ? [stated.option] : question.options) {
+    const { consequence, saidBy, needs } = option;
     if (consequence !== undefined) continue;
+    if (withPolicy.some((it) => isGivenByName(it, id, option))) supports.push(true);
     if (step !== undefined && saidBy !== undefined && needs.length === 0) {
       supports.push(withPolicy.some((it) => hasAttributes(it, saidBy)));
       lacks.add(attributesText(saidBy));

@@ -25,12 +25,6 @@ test("a task can put its flaw as a question", () => {
   expect(gatesOf({ putTask, put })).toMatchObject([asks("known-flaw")]);
 });
 
-test("a flaw counts only from its edition on", () => {
-  const putTask = { flaws: [{ ...FLAW, sinceEdition: 2 }] };
-  expect(gatesOf({ putTask, put, edition: 1 })).toEqual([]);
-  expect(gatesOf({ putTask, put, edition: 2 })).toMatchObject([FOUND]);
-});
-
 test("stock that is taken apart from its order", () => {
   const checkout = `Shopper->>Gateway: go
     Gateway->>Checkout service: go
@@ -55,11 +49,9 @@ test("a payment that nothing settles", () => {
 test.each([
   ["", [asksFor("putFix1", "ask-flaw-step")]],
   ["putFix1=put.write-history", []],
-  ["putFix1=unseen", []],
+  ["putFix1=unseen", [asksFor("putFix1", "ask-flaw-step")]],
   ["putFix1=none", [FOUND]],
 ])("an exemption that may have another name: %j", (answer, expected) => {
   const toy = { putTask: { flaws: [FLAW] }, put: `${put}\nAPI->>DB: write history [${answer}]` };
-  expect(gatesOf({ ...toy, names: "data: history holds other", edition: 3 })).toMatchObject(
-    expected,
-  );
+  expect(gatesOf({ ...toy, names: "data: history holds other" })).toMatchObject(expected);
 });

@@ -11,26 +11,22 @@ function uncheckedPromises({ notChecked }: DesignVerdict): string[] {
 }
 
 test.for([
-  ["", 4, true],
-  ["", 5, true],
-  [", set=lease:?", 5, true],
-  [", where=lease:?", 5, false],
-  [", guard=version", 5, false],
-] as const)(
-  "a column named lease, and a fill with '%s' in edition %i",
-  ([attribute, edition, isListed]) => {
-    const get = `sequenceDiagram
+  ["", true],
+  [", set=lease:?", true],
+  [", where=lease:?", false],
+  [", guard=version", false],
+] as const)("a column named lease, and a fill with '%s'", ([attribute, isListed]) => {
+  const get = `sequenceDiagram
     Web->>Web: read ring
     Web->>Cache: read items
     opt miss
       Web->>Database: call
       Web-)Cache: write items [ttl=1d${attribute}]
     end`;
-    const verdict = judgeChanged("distributed-cache", { requests: { get } }, edition);
-    expect(verdict.isComputed).toBe(true);
-    expect(uncheckedPromises(verdict).includes(SLOW_READER)).toBe(isListed);
-  },
-);
+  const verdict = judgeChanged("distributed-cache", { requests: { get } });
+  expect(verdict.isComputed).toBe(true);
+  expect(uncheckedPromises(verdict).includes(SLOW_READER)).toBe(isListed);
+});
 
 test.for([
   ["read chunks", [PERMITTED, FEW_READABLE]],
@@ -44,7 +40,7 @@ test.for([
     Assistant->>Model: call model
     Assistant-)Client: push
     Assistant->>Chat DB: write usage [key=row]`;
-  const verdict = judgeChanged("doc-assistant", { requests: { ask } }, 5);
+  const verdict = judgeChanged("doc-assistant", { requests: { ask } });
   expect(verdict.isComputed).toBe(true);
   expect(
     uncheckedPromises(verdict).filter((it) => it === PERMITTED || it === FEW_READABLE),

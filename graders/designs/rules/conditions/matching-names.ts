@@ -18,8 +18,8 @@ export function isProven(blueprint: Blueprint, condition: Condition): boolean {
 
 /** Whether a design supports a correct answer to one of the problem's questions only because a column's name matches. */
 export function restsOnName(blueprint: Blueprint, questionId: string): boolean {
-  const { questions, retiredQuestions } = blueprint.task;
-  const { options = [] } = questions[questionId] ?? retiredQuestions?.[questionId] ?? {};
+  const { questions, followUpQuestions } = blueprint.task;
+  const { options = [] } = questions[questionId] ?? followUpQuestions[questionId] ?? {};
   const right = options.filter((it) => it.consequence === undefined && it.needs.length > 0);
   const isSupported = (isMet: (condition: Condition) => boolean): boolean =>
     right.some(({ needs }) => needs.every(({ anyOf }) => anyOf.some(isMet)));

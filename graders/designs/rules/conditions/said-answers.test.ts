@@ -6,29 +6,26 @@ describe.for([
   ["twitter", "Feed service->>Follows DB: read follows [] only the celebrities"],
   ["photo-sharing", "Feed service->>Follow DB: read follows [] only the celebrities"],
 ] as const)("the fan-out of %s", ([slug, fetch]) => {
-  function findings(attributes: string, edition: number, isFetched: boolean = true): Diagnostic[] {
+  function findings(attributes: string, isFetched: boolean = true): Diagnostic[] {
     const edits: [string, string][] = [["except=largest", attributes]];
     if (!isFetched) edits.push([fetch, ""]);
-    return findingsAt(gradeEdited(slug, { edits }, { edition }).design!, "question.celebrity");
+    return findingsAt(gradeEdited(slug, { edits }).design!, "question.celebrity");
   }
 
   test.for([
-    ["except=largest", 3, []],
-    ["except=largest", 4, []],
-    ["except=none", 3, ["wrong-answer"]],
-    ["except=none", 4, ["step-causes-scenario"]],
-    ["", 3, ["ask-task-question"]],
-    ["", 4, []],
-    ["celebrity=pull", 3, []],
-    ["celebrity=pull, except=none", 3, ["wrong-answer"]],
-    ["celebrity=mixed, except=none", 4, []],
-  ] as const)("with [%s] in edition %i", ([attributes, edition, rules]) => {
-    expect(findings(attributes, edition).map(({ rule }) => rule)).toEqual(rules);
+    ["except=largest", []],
+    ["except=none", ["step-causes-scenario"]],
+    ["", ["ask-task-question"]],
+    ["celebrity=pull", []],
+    ["celebrity=pull, except=none", ["step-causes-scenario"]],
+    ["celebrity=mixed, except=none", []],
+  ] as const)("with [%s]", ([attributes, rules]) => {
+    expect(findings(attributes).map(({ rule }) => rule)).toEqual(rules);
   });
 
   test("fails for another reason than a silent step, if no feed fetches what it skips", () => {
-    const [skipping] = findings("except=largest", 4, false);
-    const [silent] = findings("", 4, false);
+    const [skipping] = findings("except=largest", false);
+    const [silent] = findings("", false);
     expect([skipping?.rule, silent?.rule]).toEqual([
       "scenario-not-handled",
       "scenario-not-handled",

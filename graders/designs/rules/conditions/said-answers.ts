@@ -1,5 +1,6 @@
 import type { Step } from "../../design/design.ts";
 import { attributeValue } from "../../task/attributes.ts";
+import type { Condition } from "../../task/condition.ts";
 import type { Question } from "../../task/design-parts.ts";
 import type { Option } from "../../task/held-options.ts";
 import { hasAttributes } from "./conditions.ts";
@@ -21,4 +22,21 @@ export function optionAt(step: Step, id: string, question: Question): Option | u
   if (!(id in step.attributes)) return said;
   const stored = question.options.find((it) => it.id === attributeValue(step.attributes, id));
   return said?.consequence !== undefined && stored?.saidBy !== undefined ? said : stored;
+}
+
+/**
+ * Whether a step names an option, as in `slow=deadline`, that needs nothing but attributes. The name says the same as
+ * they would, unless the step contradicts them.
+ */
+export function isGivenByName(step: Step, questionId: string, option: Option): boolean {
+  const { id, saidBy, needs } = option;
+  if (id === undefined || saidBy === undefined) return false;
+  if (attributeValue(step.attributes, questionId) !== id) return false;
+  const isSaidBy = (it: Condition): boolean =>
+    "has" in it && JSON.stringify(it.has) === JSON.stringify(saidBy);
+  const stated = Object.entries(saidBy).filter(([name]) => name in step.attributes);
+  return (
+    needs.every(({ anyOf }) => anyOf.some(isSaidBy)) &&
+    hasAttributes(step, Object.fromEntries(stated))
+  );
 }

@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
-import { judgeChanged } from "../../../fixtures/design-sheet.ts";
 import { asks, asksFor, costsPoints, fails, findingsIn } from "../../../fixtures/findings.ts";
 import { judgeToy, type Toy, type ToyCase, toySheet } from "../../../fixtures/toy-design.ts";
+import { gradeAsking } from "../../../fixtures/design-sheet.ts";
 
 const NEED = { lacks: "it counts no clicks", anyOf: [{ step: "write clicks" }] };
 const QUESTION = {
@@ -17,10 +17,7 @@ const WRITE = "API->>DB: write rows";
 const COUNT = "API->>DB: write clicks";
 
 const findingsFor = (question: object, toy: Toy) =>
-  findingsIn(
-    judgeToy({ task: { questions: { count: question } }, edition: 3, ...toy }),
-    "question.count",
-  );
+  findingsIn(judgeToy({ task: { questions: { count: question } }, ...toy }), "question.count");
 
 test.each<ToyCase>([
   ["no answer", {}, [asks("not-answered", { lastLetter: "c" })]],
@@ -39,7 +36,11 @@ test.each<ToyCase>([
     { answers: "count: c", put: `${WRITE} [countStep=none]` },
     [asks("answer-not-shown", { show: "Draw the log." })],
   ],
-  ["an answer that no step shows", { answers: "count: b", put: `${WRITE} [countStep=unseen]` }, []],
+  [
+    "a stored answer that no step shows",
+    { answers: "count: b", put: `${WRITE} [countStep=unseen]` },
+    [asksFor("countStep", "ask-supporting-step")],
+  ],
   [
     "something else",
     { answers: "### count\n- [x] z. Something else." },
@@ -68,14 +69,14 @@ test("a wrong answer only costs points unless the question is vital", () => {
 });
 
 test("two ticks choose nothing", () => {
-  const verdict = judgeChanged("payments", { questions: "timeout: a, c" }, 3);
+  const verdict = gradeAsking("payments", { questions: "timeout: a, c" }).design;
   expect(findingsIn(verdict, "question.timeout")).toMatchObject([
     asks("several-answers", { letters: ["a", "c"] }),
   ]);
 });
 
 test.each([
-  ["a", ["ask-supporting-step"]],
+  ["a", ["answer-lacks-support"]],
   ["d", []],
 ])("an answer about a cache needs a cache: %s", (letter, rules) => {
   const redirect = `Visitor->>Load balancer: get
@@ -86,7 +87,7 @@ test.each([
       Web servers->>Clicks DB: write clicks
     end`;
   const questions = `expired: ${letter}`;
-  const verdict = judgeChanged("url-shortener", { requests: { redirect }, questions }, 3);
+  const verdict = gradeAsking("url-shortener", { requests: { redirect }, questions }).design;
   expect(findingsIn(verdict, "question.expired").map(({ rule }) => rule)).toEqual(rules);
 });
 
@@ -119,7 +120,6 @@ test.each([
   const toy = { answers: "count: b", put: `${WRITE}\nAPI->>DB: ${step}` };
   const names = "data: tally holds other";
   expect(findingsFor(QUESTION, { ...toy, names })).toMatchObject(expected);
-  expect(findingsFor(QUESTION, { ...toy, names, edition: 1 })).toMatchObject(expected);
 });
 
 const JOB = { in: "job", step: "read rows", how: "actedOn" };
@@ -136,7 +136,7 @@ test.each([
   const needs = [{ lacks: "a part", anyOf: [condition] }];
   const options = QUESTION.options.map((option) => ({ ...option, needs }));
   expect(findingsFor({ ...QUESTION, options }, { ...toy, answers: "count: b" })).toMatchObject(
-    isMet ? [] : [asksFor("countStep", "ask-supporting-step")],
+    isMet ? [] : [fails("answer-lacks-support")],
   );
 });
 

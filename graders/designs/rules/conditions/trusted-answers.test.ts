@@ -1,12 +1,11 @@
 import { expect, test } from "vitest";
 import { defaultSubject } from "../../../fixtures/default-subject.ts";
-import { PACKAGE_ROOT } from "../../../files/package-root.ts";
-import { loadSystem } from "../../authoring/open/load-system.ts";
 import { blueprintOf } from "../../authoring/verify/design-file.ts";
 import { parseDesignFile } from "../../sheet/document/parse-worksheet.ts";
 import { isOnlyTakenOnTrust } from "./trusted-answers.ts";
+import { askingSystem } from "../../../fixtures/design-sheet.ts";
 
-const subject = defaultSubject(loadSystem(PACKAGE_ROOT, "netflix"), undefined, 3);
+const subject = defaultSubject(askingSystem("netflix"));
 
 test.each([
   ["a right answer without needs", "slowLine", "slowLine: c", true],

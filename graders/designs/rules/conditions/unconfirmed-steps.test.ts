@@ -1,12 +1,10 @@
 import { expect, test } from "vitest";
 import { gradeEdited } from "../../../fixtures/design-sheet.ts";
 
-const passes = (slug: string, from: string, to: string, edition = 4) =>
-  gradeEdited(
-    slug,
-    { edits: [[from, to]] },
-    { edition, skipsIncidents: true },
-  ).design!.checks.every(({ faults }) => faults.every(({ isGate }) => !isGate));
+const passes = (slug: string, from: string, to: string) =>
+  gradeEdited(slug, { edits: [[from, to]] }, { skipsIncidents: true }).design!.checks.every(
+    ({ faults }) => faults.every(({ isGate }) => !isGate),
+  );
 
 test.each([
   ["uber", "Matcher", "Trips DB", "write assignments [guard=state] only if the driver is free"],
@@ -18,9 +16,8 @@ test.each([
     "Main DB",
     "write submissions [guard=state, state=done, onConflict=continue] the verdict",
   ],
-])("in %s, %s needs a reply from %s, from the fourth edition on", (slug, from, to, label) => {
+])("in %s, %s needs a reply from %s", (slug, from, to, label) => {
   const [awaited, unawaited] = [`${from}->>${to}: ${label}`, `${from}-)${to}: ${label}`];
   expect(passes(slug, awaited, unawaited)).toBe(false);
-  expect(passes(slug, awaited, unawaited, 3)).toBe(true);
   expect(passes(slug, awaited, `${unawaited}\n  ${to}-->>${from}: done`)).toBe(true);
 });

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { gradeChanged } from "../../../fixtures/design-sheet.ts";
+import { gradeAsking } from "../../../fixtures/design-sheet.ts";
 
 const ping = (answer: string): string =>
   [
@@ -11,8 +11,11 @@ const sweeper = (answer = ""): string =>
   `Payment worker->>Trips DB: read trips\nPayment worker->>Trips DB: write trips [${answer}]`;
 
 function rulesFor(earlier: string, jobs: string): string[] | undefined {
-  const options = { skipsIncidents: true, edition: 3 };
-  const { design } = gradeChanged("uber", { requests: { ping: ping(earlier) }, jobs }, options);
+  const { design } = gradeAsking("uber", {
+    requests: { ping: ping(earlier) },
+    jobs,
+    questions: "silence: b",
+  });
   return design?.checks.find(({ id }) => id === "question.silence")?.faults.map(({ rule }) => rule);
 }
 

@@ -3,14 +3,13 @@ import { type Step, isAwaited, isBatched, stepNameOf } from "../../design/design
 import type { Condition, StepCondition } from "../../task/condition.ts";
 import { hasShape } from "../steps/shapes.ts";
 import type { StepSearch } from "../step-search.ts";
-import { isUnseen, NOT_SHOWN, whichStep } from "../which-step.ts";
+import { whichStep } from "../which-step.ts";
 import { anyTrue, fits, type Truth } from "./conditions.ts";
-import { isAmongKinds } from "../../task/capacities.ts";
 import { mayCarry } from "../steps/carried-data.ts";
 
 /**
  * Asks which step meets one of the conditions, when kata has recognized none. The picked step must still have the
- * required kinds of boxes, order and attributes. Without `search.unseen`, asks only if there is a candidate step.
+ * required kinds of boxes, order and attributes. Asks only if there is a candidate step.
  */
 export function findStep(
   blueprint: Blueprint,
@@ -21,17 +20,8 @@ export function findStep(
   const hasTables = blueprint.design.keys.model.tables.length > 0;
   if (!hasTables && conditions.some((it) => "field" in it)) return false;
   const answers = possibleSteps(blueprint, conditions, search);
-  const mayBeUnseen =
-    (answers.size > 0 || search.unseen !== undefined) &&
-    conditions.some((it) => isConceivable(blueprint, it)) &&
-    !conditions.some((it) => isContradicted(blueprint, it));
-  if (mayBeUnseen && isUnseen(blueprint, search.attribute)) return true;
   const candidates = [...answers.keys()];
-  const picked = whichStep(blueprint, candidates, {
-    ...search,
-    at: search.at ?? candidates[0] ?? placeFor(blueprint, conditions),
-    unseen: mayBeUnseen ? (search.unseen ?? NOT_SHOWN) : undefined,
-  });
+  const picked = whichStep(blueprint, candidates, search);
   return Array.isArray(picked) ? anyTrue(picked.map((step) => answers.get(step) ?? false)) : picked;
 }
 
@@ -63,40 +53,6 @@ function possibleSteps(
       }
   }
   return answers;
-}
-
-/** Whether a design could meet a condition without showing it, because it has the required kinds of boxes. */
-function isConceivable({ design }: Blueprint, condition: Condition): boolean {
-  if ("field" in condition) return true;
-  if (!("before" in condition) || condition.isAbsent) return false;
-  const { at, by, via } = condition;
-  return [at, by, via].every(
-    (kinds) => kinds === undefined || design.boxes.some(({ kind }) => isAmongKinds(kind, kinds)),
-  );
-}
-
-/** Whether the step that the condition names is drawn, but states a guard that fails the condition. */
-function isContradicted(blueprint: Blueprint, condition: Condition): boolean {
-  if (!("before" in condition) || condition.isAbsent || condition.step === undefined) return false;
-  if (condition.how !== "guarded" && condition.has?.["guard"] === undefined) return false;
-  return blueprint.routes.some((route) =>
-    route.steps.some(
-      (step) =>
-        hasShape(step, route, condition) && fits(blueprint, route, step, condition) === false,
-    ),
-  );
-}
-
-/**
- * Picks the step on which to store an answer that concerns no particular step: the first of
- * a request that the conditions name.
- */
-function placeFor(blueprint: Blueprint, conditions: readonly Condition[]): Step | undefined {
-  for (const condition of conditions) {
-    const first = "in" in condition ? blueprint.route(condition.in ?? "")?.steps[0] : undefined;
-    if (first !== undefined) return first;
-  }
-  return blueprint.steps[0];
 }
 
 /**
@@ -131,18 +87,14 @@ function mayBeStep(
   step: Step,
   route: Route,
   condition: StepCondition,
-  { unseen }: Partial<StepSearch>,
+  { mayBeEarlier = false }: Partial<StepSearch>,
 ): boolean {
   const { step: stepName, before } = condition;
   if (stepName === undefined || stepNameOf(step) === stepName) return true;
   if (stepName.startsWith("call ")) return step.verb === "pass" && step.to.kind === "external";
   const [verb, name = ""] = stepName.split(" ");
-  // If the named step is drawn but comes too late, an earlier step may still do its job. This
-  // applies only if the question lets kata take the author's word (`unseen`).
   const isTooLate =
-    unseen !== undefined &&
-    before.length > 0 &&
-    !route.steps.some((it) => hasShape(it, route, condition));
+    mayBeEarlier && before.length > 0 && !route.steps.some((it) => hasShape(it, route, condition));
   if (step.verb !== verb || (takes(route, stepName) && !isTooLate)) return false;
   if (hasOwnData(blueprint, step)) return mayCarry(blueprint, step, name);
   const { isListed, isFile } = blueprint.data(step.name);

@@ -91,19 +91,14 @@ describe("a small design, where ours costs $13,900 a month", () => {
     findingsIn(judgeToy(toy), "cost").filter(({ rule }) => rule !== "ask-unconnected-box");
 
   // The reference design has nine servers at $250 each. Servers cost points once they exceed that
-  // bill both threefold and by $5,000, and fail the design above twenty times. Edition 1 limits only
-  // the whole bill: $35,850 for full points, and $91,700 for a pass.
+  // bill both threefold and by $5,000, and fail the design above twenty times.
   test.each([
-    [29, 2, []],
-    [30, 2, [costsPoints("idle-machines", { box: "API", needed: 9, wastedDollars: 5_250 })]],
-    [180, 2, [costsPoints("idle-machines")]],
-    [181, 2, [fails("idle-machines", { machines: 181 })]],
-    [96, 1, []],
-    [97, 1, [costsPoints("too-expensive", { box: "API", part: "machines", boxDollars: 24_250 })]],
-    [320, 1, [costsPoints("too-expensive")]],
-    [321, 1, [fails("too-expensive")]],
-  ])("%i servers, in edition %i", (servers, edition, expected) => {
-    expect(wasteOf({ box: `API | service | ${servers}`, edition })).toMatchObject(expected);
+    [29, []],
+    [30, [costsPoints("idle-machines", { box: "API", needed: 9, wastedDollars: 5_250 })]],
+    [180, [costsPoints("idle-machines")]],
+    [181, [fails("idle-machines", { machines: 181 })]],
+  ])("%i servers", (servers, expected) => {
+    expect(wasteOf({ box: `API | service | ${servers}` })).toMatchObject(expected);
   });
 
   test("a large bill for disks does not hide busy machines that ours does without", () => {
@@ -134,12 +129,11 @@ describe("a small design, where ours costs $13,900 a month", () => {
   });
 
   test.each([
-    [["Redis", "Memcached"], 2, []],
-    [["Redis", "Memcached", "Third"], 2, [costsPoints("too-many-caches", { data: "rows" })]],
-    [["Redis", "Memcached", "Third"], 1, []],
-  ])("a read through %j, in edition %i", (caches, edition, expected) => {
+    [["Redis", "Memcached"], []],
+    [["Redis", "Memcached", "Third"], [costsPoints("too-many-caches", { data: "rows" })]],
+  ])("a read through %j", (caches, expected) => {
     const get = [...caches, "DB"].map((box) => `API->>${box}: read rows`).join("\n");
-    expect(wasteOf({ box: "Third | cache | | 1 | 2", get, edition })).toMatchObject(expected);
+    expect(wasteOf({ box: "Third | cache | | 1 | 2", get })).toMatchObject(expected);
   });
 });
 
@@ -159,24 +153,9 @@ test.each([
 
 test("a box may be waiting for a request that is not drawn yet", () => {
   const partial = withRow("| CDN | cdn | | | | |")
-    .replace(/^edition: /m, "partial: true\n$&")
+    .replace(/^set: /m, "partial: true\n$&")
     .replace("Client->>Web: remove\nWeb->>MySQL: write links", "");
   expect(findingsIn(judge(partial), "cost")).toEqual([]);
-});
-
-test.each([
-  ["", false],
-  ["1700", true],
-])("the whole bill is judged only once a size is given: %j machines", (machines, isJudged) => {
-  const toy = {
-    box: "API | service | SIZE",
-    edition: 3,
-    putTask: { counts: { "work resize": 1_000 } },
-    put: "API->>DB: write rows\nAPI->>API: work resize",
-  };
-  const unsized = toySheet(toy).replace(/(?<=\| )\d+(?= \|)/g, "");
-  const verdict = judgeToy(toy, unsized.replace("SIZE", machines));
-  expect(findingsIn(verdict, "cost").some(({ rule }) => rule === "too-expensive")).toBe(isJudged);
 });
 
 test("the largest waste comes first, also in a fleet that is not twice too large", () => {

@@ -1,3 +1,4 @@
+import { THRESHOLDS } from "../../task/thresholds.ts";
 import { takesBatches } from "../../calculate/batches.ts";
 import { type Calculation, usesOf } from "../../calculate/calculation.ts";
 import { totalOf } from "../../calculate/cost.ts";
@@ -99,7 +100,7 @@ export function idleMachines(calculation: Calculation, ours: Calculation): Waste
   const { blueprint, loads, costs } = calculation;
   const bill = billForIdleMachines(calculation);
   const ofFleet = {
-    times: blueprint.edition.thresholds.largeFleet,
+    times: THRESHOLDS.largeFleet,
     dollars: DOLLARS_OF_A_LARGE_FLEET,
   };
   // Skip overloaded boxes: their idle machines come from a bad partition key, which has its own finding.
@@ -124,7 +125,7 @@ export function idleMachines(calculation: Calculation, ours: Calculation): Waste
       wastedDollars > GROSS_SHARE_OF_BILL * bill;
     const params = { box: box.name, machines: Math.round(spent / price), needed, wastedDollars };
     found.push({
-      fault: { rule: "idle-machines", params, since: 2, isGate, line: box.line, box: box.name },
+      fault: { rule: "idle-machines", params, isGate, line: box.line, box: box.name },
       dollars: beyond,
       wastedDollars,
     });
@@ -150,7 +151,7 @@ export function costlyMachines(calculation: Calculation, ours: Calculation): Was
   };
   const isGate = spent > allowance(reference, GROSS_IN_A_DESIGN);
   return {
-    fault: { rule: "too-many-machines", params, since: 2, isGate, line: box.line, box: box.name },
+    fault: { rule: "too-many-machines", params, isGate, line: box.line, box: box.name },
     dollars: beyond,
   };
 }

@@ -2,7 +2,7 @@ import type { Blueprint } from "../../calculate/blueprint.ts";
 import type { Box, Step } from "../../design/design.ts";
 import type { Message } from "../../text/message.ts";
 import { listText, nameText } from "../../text/phrases.ts";
-import { type Finding, since } from "../check.ts";
+import type { Finding } from "../check.ts";
 import { defineMessage } from "../rule.ts";
 
 export const NEEDLESS_LAYER_MESSAGES = {
@@ -50,7 +50,7 @@ export function needlessLayers(blueprint: Blueprint): Finding[] {
         : [];
     });
   });
-  return since(2, findings.slice(0, 1));
+  return findings.slice(0, 1);
 }
 
 /** Whether a service does nothing but forward calls to one other service. */

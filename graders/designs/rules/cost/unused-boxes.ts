@@ -52,7 +52,6 @@ export function unusedBoxes(blueprint: Blueprint, sheet: Worksheet): Finding[] {
       return {
         rule: "box-without-purpose",
         params,
-        since: 2,
         isGate: false,
         line: box.line,
         box: box.name,
@@ -62,7 +61,7 @@ export function unusedBoxes(blueprint: Blueprint, sheet: Worksheet): Finding[] {
     const question = isConnected
       ? askWith({ rule: "ask-unread-store", params }, box.line, choices)
       : askWith({ rule: "ask-unconnected-box", params }, box.line, [...choices, cell.removal]);
-    return { ...question, since: 2, box: box.name };
+    return { ...question, box: box.name };
   });
 }
 

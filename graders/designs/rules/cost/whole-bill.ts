@@ -5,7 +5,7 @@ import { isDownload } from "../../calculate/carriers.ts";
 import type { Box } from "../../design/design.ts";
 import { dollars } from "../../quantity/figures.ts";
 import { sum } from "../../quantity/score.ts";
-import type { CostAllowance } from "../../task/editions/edition.ts";
+import { type CostAllowance, THRESHOLDS } from "../../task/thresholds.ts";
 import type { Message } from "../../text/message.ts";
 import { listText } from "../../text/phrases.ts";
 import { defineMessage } from "../rule.ts";
@@ -110,7 +110,7 @@ export function costlyDesign(calculation: Calculation, ours: Costs): Waste | und
   const spent = sumOf(judged, billOf) - (isTrafficJudged ? 0 : Math.max(0, moreFor("traffic")));
   const beyond = ({ times, dollars: more }: CostAllowance): number =>
     spent - (billOf(reference) + times * chosen + more);
-  const { costForPoints, costForPass } = blueprint.edition.thresholds;
+  const { costForPoints, costForPass } = THRESHOLDS;
   if (beyond(costForPoints) <= 0) return undefined;
 
   // The largest cost is often unavoidable, so name the part that most exceeds the reference design's.

@@ -105,9 +105,8 @@ test.for<Case>([
     ["known-flaw"],
   ],
   ["a model's output calls a tool", "doc-assistant", [toolAfter("")], ["known-flaw"]],
-])("fails from the fourth edition: %s", ([, slug, edits, rules]) => {
+])("fails: %s", ([, slug, edits, rules]) => {
   expect(blockingFindings(slug, edits)).toEqual(rules);
-  expect(blockingFindings(slug, edits, 3)).toEqual([]);
 });
 
 test.for<[string, string, Edit[]]>([
@@ -119,7 +118,7 @@ test.for<[string, string, Edit[]]>([
   [
     "the ranker adds up all parts",
     "top-k",
-    [TO_ANY, [GATHER, `${GATHER}\nRanker->>Ranker: write counts [mode=add, key=same]`]],
+    [TO_ANY, [GATHER, `${GATHER}\nRanker->>Ranker: write counts [mode=overwrite, key=same]`]],
   ],
   [
     "the ranker reads a shared store",
@@ -188,7 +187,7 @@ test.for<[string, string, Edit[]]>([
     ],
   ],
 ])("a doubtful read is listed as %s", ([id, slug, edits]) => {
-  const { design } = gradeEdited(slug, { edits }, { edition: 4, skipsIncidents: true });
+  const { design } = gradeEdited(slug, { edits }, { skipsIncidents: true });
   expect(design!.notChecked.map(({ rule }) => rule)).toContain(id);
 });
 
@@ -202,7 +201,7 @@ test.for([
       Counter->>Counts DB: write counts [key=offset, mode=overwrite]
     end`;
   const changes = { boxes: `| Counter | ${kind} |`, requests: { view }, isUnsized: true };
-  const { checks } = gradeChanged("top-k", changes, { edition: 4, skipsIncidents: true }).design!;
+  const { checks } = gradeChanged("top-k", changes, { skipsIncidents: true }).design!;
   expect(checks.some(({ id }) => id === "dataFlow")).toBe(fails);
 });
 
@@ -213,7 +212,7 @@ test.for([
   const { design } = gradeEdited(
     "top-k",
     { edits: [["route=all", route]] },
-    { edition: 4, skipsIncidents: true },
+    { skipsIncidents: true },
   );
   expect(design!.notChecked.some(({ rule }) => rule === "ranking-not-checked")).toBe(isListed);
 });

@@ -25,7 +25,6 @@ const MESSAGES = {
 export const DATA_FLOW_RULE: Rule<typeof MESSAGES> = {
   title: "Data comes from its sources, and reaches only those who may see it",
   topic: "dataFlow",
-  since: 4,
   statement:
     "A request or a job knows only what it is given or has read, so draw the steps that write and read whatever you rely on.",
   stage: "design",

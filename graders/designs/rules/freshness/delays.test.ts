@@ -3,7 +3,7 @@ import { blockingFindings } from "../../../fixtures/blocking-findings.ts";
 import { type Changes, gradeChanged, gradeEdited } from "../../../fixtures/design-sheet.ts";
 import type { WorksheetReport } from "../../review/points/worksheet-report.ts";
 
-const OPTIONS = { edition: 4, skipsIncidents: true };
+const OPTIONS = { skipsIncidents: true };
 
 function paramsOf({ design }: WorksheetReport, rule: string): unknown {
   return design!.checks.flatMap(({ faults }) => faults).find((it) => it.rule === rule)?.params;
@@ -37,10 +37,6 @@ describe("a deadline", () => {
     const late = paramsOf(gradeEdited("twitter", { edits }, OPTIONS), "step-too-late");
     if (afterSeconds === undefined) expect(blockingFindings("twitter", edits)).toEqual([]);
     else expect(late).toMatchObject({ afterSeconds, delaySeconds: afterSeconds, limitSeconds: 30 });
-  });
-
-  test("is missed in the first edition too", () => {
-    expect(blockingFindings("twitter", [delayed(DELIVER, "10m")], 1)).toContain("step-too-late");
   });
 
   test("is met beside a retry queue, also by the steps below the retry", () => {

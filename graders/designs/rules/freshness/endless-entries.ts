@@ -1,7 +1,7 @@
 import type { Blueprint } from "../../calculate/blueprint.ts";
 import { consumerOf } from "../../design/design.ts";
 import type { Message } from "../../text/message.ts";
-import { countsIn, type Finding, gate, since } from "../check.ts";
+import { type Finding, gate } from "../check.ts";
 import { defineMessage } from "../rule.ts";
 import type { LongLivedEntry } from "./long-lived-entry.ts";
 import { boxSubject } from "../../text/box-subject.ts";
@@ -39,5 +39,5 @@ export function endlessEntry(blueprint: Blueprint, { read, data, ttl }: LongLive
     blueprint.fallbackOf(read) !== undefined && writes.some(({ isDelete }) => isDelete);
   if (isProtected || !isCacheAside) return [];
   const finding = gate({ rule: "stale-for-good", params: { box: read.to.name, data } }, read);
-  return since(4, [finding]).filter((it) => countsIn(blueprint.edition, it));
+  return [finding];
 }

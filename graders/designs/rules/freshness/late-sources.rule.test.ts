@@ -5,23 +5,18 @@ import { gatesOf } from "../../../fixtures/toy-design.ts";
 const rows = { fresh: { within: "minute", after: ["put"] } };
 
 test.each([
-  ["5m", 2, [fails("source-too-slow", { box: "DB", everySeconds: 300, limitSeconds: 60 })]],
-  ["61s", 2, [fails("source-too-slow", { everySeconds: 61 })]],
-  ["60s", 2, []],
-  ["30s", 2, []],
-  ["121s", 1, [fails("source-too-slow", { everySeconds: 121 })]],
-  ["120s", 1, []],
-])(
-  "rows that may be a minute old, written every %s, in edition %i",
-  (period, edition, expected) => {
-    const put = `API->>Kafka: send
+  ["5m", [fails("source-too-slow", { box: "DB", everySeconds: 300, limitSeconds: 60 })]],
+  ["61s", [fails("source-too-slow", { everySeconds: 61 })]],
+  ["60s", []],
+  ["30s", []],
+])("rows that may be a minute old, written every %s", (period, expected) => {
+  const put = `API->>Kafka: send
     Kafka-)Worker: deliver [ack=after]
     loop every ${period}
       Worker->>DB: write rows
     end`;
-    expect(gatesOf({ rows, put, edition })).toMatchObject(expected);
-  },
-);
+  expect(gatesOf({ rows, put })).toMatchObject(expected);
+});
 
 test("a slow job does no harm beside a request that writes at once", () => {
   expect(gatesOf({ rows, job: "loop every 1h\nWorker->>DB: write rows\nend" })).toEqual([]);

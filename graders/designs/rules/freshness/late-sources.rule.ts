@@ -40,7 +40,6 @@ const MESSAGES = {
 export const LATE_SOURCES_RULE: Rule<typeof MESSAGES> = {
   title: "A timer keeps its data fresh enough",
   topic: "freshness",
-  since: 1,
   stage: "request",
   needsAllRequests: true,
   find: lateSources,
@@ -81,8 +80,7 @@ export function lateSources(blueprint: Blueprint, route: Route): Finding[] {
     };
     // Only data that the design problem's requests change can be late. External data may be current without this timer.
     const isLate =
-      age > blueprint.edition.thresholds.delay * limit &&
-      (fresh.after.length > 0 || blueprint.data(name).writtenBy.length > 0);
+      age > limit && (fresh.after.length > 0 || blueprint.data(name).writtenBy.length > 0);
     return unlessExempt(
       blueprint,
       fresh.unless,

@@ -14,8 +14,6 @@ const late = (delaySeconds: number) => [
 test.each<ToyCase>([
   ["every 31 s", { put: putEvery("31s") }, late(31)],
   ["every 30 s", { put: putEvery("30s") }, []],
-  ["every 61 s, in the first edition", { put: putEvery("61s"), edition: 1 }, late(61)],
-  ["every 60 s, in the first edition", { put: putEvery("60s"), edition: 1 }, []],
   [
     "every minute, and by a repair job",
     { put: putEvery("1m"), job: "Worker->>Search: write index" },
@@ -76,25 +74,25 @@ test("a fan-out every 45 s, where 30 s are allowed", () => {
 });
 
 test("a push to the caller does not excuse a late push to the devices that wait", () => {
-  const findingsWith = (push: string, edition: number) => {
+  const findingsWith = (push: string) => {
     const edits: [string, string][] = [[push, `loop every 10s\n${push}\nend`]];
-    const { design } = gradeEdited("stock-exchange", { edits }, { edition });
+    const { design } = gradeEdited("stock-exchange", { edits });
     return findingsIn(design!, "request.place");
   };
   const feed = "Feed servers-)Subscriber: push [] multicast";
-  expect(findingsWith(feed, 3)).toMatchObject([fails("step-too-late", { delaySeconds: 10 })]);
-  expect(findingsWith("Gateways-)Broker: result", 3)).toEqual([]);
+  expect(findingsWith(feed)).toMatchObject([fails("step-too-late", { delaySeconds: 10 })]);
+  expect(findingsWith("Gateways-)Broker: result")).toEqual([]);
 });
 
 const polling = (data: string, period: string) =>
   every(period, `Worker->>DB: read ${data}\nWorker->>Search: write index`);
 
 test.each([
-  ["rows", 3, []],
-  ["settings", 3, late(60)],
-])("a slow job beside a quick job that polls %s, in edition %i", (data, edition, expected) => {
+  ["rows", []],
+  ["settings", late(60)],
+])("a slow job beside a quick job that polls %s", (data, expected) => {
   const job = [polling("rows", "1m"), polling(data, "10s")].join("\n```\n```\n");
-  expect(findingsIn(judgeToy({ putTask, job, edition }), "request.put")).toMatchObject(expected);
+  expect(findingsIn(judgeToy({ putTask, job }), "request.put")).toMatchObject(expected);
 });
 
 test.each([

@@ -32,7 +32,6 @@ const MESSAGES = {
 export const MISS_ONLY_WORK_RULE: Rule<typeof MESSAGES> = {
   title: "A cache hit skips no required step",
   topic: "steps",
-  since: 1,
   stage: "request",
   find: missOnlyWork,
   messages: MESSAGES,

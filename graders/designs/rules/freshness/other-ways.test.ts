@@ -20,7 +20,7 @@ test.for(CASES)(
   "cached $data are as fresh as the $request must be",
   ({ slug, request, data, path }) => {
     const [client, service, cache, store] = path;
-    const staleCaches = (ttl: string, edition: number): unknown[] => {
+    const staleCaches = (ttl: string): unknown[] => {
       const steps = `sequenceDiagram
       ${client}->>${service}: ${request}
       ${service}->>${cache}: read ${data}
@@ -28,14 +28,13 @@ test.for(CASES)(
         ${service}->>${store}: read ${data}
         ${service}->>${cache}: write ${data} [ttl=${ttl}]
       end`;
-      const options = { edition, skipsIncidents: true };
+      const options = { skipsIncidents: true };
       const { design } = gradeChanged(slug, { requests: { [request]: steps } }, options);
       return findingsAt(design!, `request.${request}`);
     };
-    expect(staleCaches("1m", 5)).toMatchObject([
+    expect(staleCaches("1m")).toMatchObject([
       { rule: "stale-cache", params: { ageSeconds: 60, limitSeconds: 30 } },
     ]);
-    expect(staleCaches("10s", 5)).toEqual([]);
-    expect(staleCaches("1m", 4)).toEqual([]);
+    expect(staleCaches("10s")).toEqual([]);
   },
 );

@@ -123,6 +123,8 @@ export function finishes(blueprint: Blueprint, stall: Stall, request: Route, job
   const isConsumed = ({ to }: Step): boolean =>
     request.steps.some((it) => it.to === to) ||
     blueprint.steps.some((it) => it.from === to && !job.steps.includes(it));
+  const isCallForGoal = ({ to, attributes }: Step): boolean =>
+    goals.some(({ parent }) => parent?.to === to && parent.attributes.route === attributes.route);
   const reached = new Set([job.steps[0]?.from]);
   for (const [at, step] of job.steps.entries()) {
     if (!reached.has(step.from) && step.verb !== "read" && step.verb !== "deliver") continue;
@@ -132,6 +134,8 @@ export function finishes(blueprint: Blueprint, stall: Stall, request: Route, job
     if (step.verb === "send" && isConsumed(step)) return true;
     if (step.verb === "write" && (isRelayed(step) || isPolled(step))) return true;
     if (!["pass", "call"].includes(step.verb) || !isAction(step, job)) continue;
+    // A job that has redone the work may end with the request's own call to the box that delivers it.
+    if (step === job.steps.at(-1) && isCallForGoal(step) && repeatsSteps(stall, job)) return true;
     // Two kinds of call do not hand the work over: a routed call, which only finds the server that holds
     // a connection, and a call before the job's write, which only gathers facts.
     const isDelivery =

@@ -2,7 +2,7 @@ import { expect, test } from "vitest";
 import { asksFor, fails } from "../../../fixtures/findings.ts";
 import { CACHED_READ, gatesOf, type ToyCase } from "../../../fixtures/toy-design.ts";
 
-const getTask = { private: { data: ["rows"], sinceEdition: 3 } };
+const getTask = { private: { data: ["rows"] } };
 const viaCdn = (step: string) =>
   `Client->>CDN: ${step}\nopt miss\nCDN->>API: get\nAPI->>DB: read rows\nend`;
 const ASKED = [asksFor("sharedBy", "ask-shared-by")];
@@ -18,7 +18,6 @@ test.each<ToyCase>([
   ["that the CDN does not keep", { get: viaCdn("read rows [ttl=0s]") }, []],
   ["made from a row that a service caches", { get: CACHED_READ }, []],
   ["cached in place of work", { get: CACHED_READ, rows: { replaces: ["work resize"] } }, ASKED],
-  ["in the second edition", { get: viaCdn("read rows [sharedBy=all]"), edition: 2 }, []],
 ])("a private answer %s", (_, toy, expected) => {
   expect(gatesOf({ getTask, ...toy })).toMatchObject(expected);
 });

@@ -34,7 +34,6 @@ const PRIVATE_AUDIENCES = ["caller", "link"];
 export const SHARED_ANSWERS_RULE: Rule<typeof MESSAGES> = {
   title: "A shared cache gives nobody another user's answer",
   topic: "dataFlow",
-  since: 3,
   stage: "request",
   find: leakedAnswers,
   messages: MESSAGES,

@@ -12,7 +12,6 @@ test.each<ToyCase>([
   ["no time", { get: cached("0s") }, tooShort(0)],
   ["a second", { get: cached("1s") }, tooShort(1)],
   ["five seconds", { get: cached("5s") }, []],
-  ["a second, in the second edition", { get: cached("1s"), edition: 2 }, []],
   ["a second, of a hundred keys", { get: cached("1s"), rows: { hot: "100 * B" } }, []],
   [
     "a second, where five are allowed",

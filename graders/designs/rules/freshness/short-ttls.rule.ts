@@ -42,7 +42,6 @@ const MESSAGES = {
 export const SHORT_TTLS_RULE: Rule<typeof MESSAGES> = {
   title: "A cache keeps its copies long enough to be of use",
   topic: "load",
-  since: 3,
   statement: "A cache of many keys misses more often if its copies last only a few seconds.",
   stage: "request",
   needsAllRequests: true,

@@ -80,7 +80,6 @@ const MESSAGES = {
 export const SLIDING_WINDOWS_RULE: Rule<typeof MESSAGES> = {
   title: "Old events leave a sliding window",
   topic: "freshness",
-  since: 4,
   stage: "request",
   needsAllRequests: true,
   find: stuckWindows,

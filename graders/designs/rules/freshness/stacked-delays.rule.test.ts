@@ -21,7 +21,6 @@ const SNAPSHOT = {
 
 test.for<[string, Toy, boolean]>([
   ["two caches in a row", { get: TWO_CACHES }, true],
-  ["the third edition", { get: TWO_CACHES, edition: 3 }, false],
   ["two halves of the limit", { get: cached("Memcached", "30s", cached("Redis", "30s")) }, false],
   ["a negligible timer", { put: batched("2s"), get: cached("Redis", "1m") }, false],
   ["a purged inner cache", { get: TWO_CACHES, put: `${WRITE}\nAPI->>Redis: delete rows` }, false],
@@ -62,6 +61,6 @@ test.for<[string, Toy, boolean]>([
     true,
   ],
 ])("%s", ([, toy, isLate]) => {
-  const found = gatesOf({ rows, edition: 4, ...toy }).map(({ rule }) => rule);
+  const found = gatesOf({ rows, ...toy }).map(({ rule }) => rule);
   expect(found).toEqual(isLate ? ["delays-add-up"] : []);
 });

@@ -39,7 +39,6 @@ const MESSAGES = {
 export const STACKED_DELAYS_RULE: Rule<typeof MESSAGES> = {
   title: "Timers and TTLs together meet a staleness limit",
   topic: "freshness",
-  since: 4,
   statement: "The timers and TTLs between a change and its reader add up.",
   stage: "request",
   needsAllRequests: true,

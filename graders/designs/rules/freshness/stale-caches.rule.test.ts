@@ -13,8 +13,13 @@ test.each([
     "",
     [fails("stale-cache", { box: "Redis", data: "rows", ageSeconds: 61, limitSeconds: 60 })],
   ],
-  ["API->>Redis: read rows [ttl=cleared]", "", [asksFor("rowsInRedisStep", "ask-clearing-step")]],
-  ["API->>Redis: read rows [ttl=cleared, rowsInRedisStep=unseen]", "", []],
+  ["API->>Redis: read rows [ttl=cleared]", "", [fails("stale-cache")]],
+  ["API->>Redis: read rows [ttl=cleared, rowsInRedisStep=unseen]", "", [fails("stale-cache")]],
+  [
+    "API->>Redis: read rows [ttl=cleared]",
+    "API->>Redis: delete page",
+    [asksFor("rowsInRedisStep", "ask-clearing-step")],
+  ],
   [
     "API->>Redis: read rows [ttl=1d, rowsInRedisStep=put.delete-page]",
     "API->>Redis: delete page",
@@ -37,9 +42,7 @@ test.each([
 ])("%j, cleared by %j", (read, clear, expected) => {
   const fill = read.includes("Redis") ? "API-)Redis: write rows" : "";
   const get = `${read}\nAPI->>DB: read rows\n${fill}`;
-  expect(gatesOf({ rows, get, put: `API->>DB: write rows\n${clear}`, edition: 3 })).toMatchObject(
-    expected,
-  );
+  expect(gatesOf({ rows, get, put: `API->>DB: write rows\n${clear}` })).toMatchObject(expected);
 });
 
 test.each([
@@ -88,7 +91,7 @@ test.each([
   ["1d", "DB-)Worker: relay\nWorker->>Redis: delete rows", false],
 ])("a crash can leave a copy of %s behind %j: %s", (ttl, clear, isListed) => {
   const get = `API->>Redis: read rows [ttl=${ttl}]\nAPI->>DB: read rows`;
-  const { notChecked } = judgeToy({ rows, get, put: `API->>DB: write rows\n${clear}`, edition: 3 });
+  const { notChecked } = judgeToy({ rows, get, put: `API->>DB: write rows\n${clear}` });
   expect(notChecked.some(({ rule }) => rule === "clearing-not-checked")).toBe(isListed);
 });
 

@@ -1,8 +1,6 @@
 import type { Blueprint, Route } from "../../calculate/blueprint.ts";
 import { consumerOf, type Step, isDurableWrite, isLocal, stepNameOf } from "../../design/design.ts";
 import { seconds } from "../../quantity/figures.ts";
-import { ACCEPTS_UNSUPPORTED_ANSWERS } from "../../task/editions/behavior-changes.ts";
-import { isInForce } from "../../task/editions/editions.ts";
 import type { Diagnostic } from "../../text/diagnostic.ts";
 import type { Message } from "../../text/message.ts";
 import { theRequest } from "../../text/phrases.ts";
@@ -11,7 +9,7 @@ import { type Finding, gate } from "../check.ts";
 import { unlessExempt } from "../conditions/conditions.ts";
 import { defineMessage, type Rule } from "../rule.ts";
 import { approachOf, routeTo } from "../steps/owners.ts";
-import { isUnseen, isVouchedFor, NOT_SHOWN, whichStep } from "../which-step.ts";
+import { isVouchedFor, whichStep } from "../which-step.ts";
 import { ENDLESS_ENTRY_MESSAGES, endlessEntry } from "./endless-entries.ts";
 import { isAtCopy, type LongLivedEntry, longLivedEntries } from "./long-lived-entry.ts";
 import { lateSources } from "./late-sources.rule.ts";
@@ -94,7 +92,6 @@ const MESSAGES = {
 export const STALE_CACHES_RULE: Rule<typeof MESSAGES> = {
   title: "A cached copy does not outlive a change",
   topic: "freshness",
-  since: 1,
   stage: "request",
   needsAllRequests: true,
   find: staleCaches,
@@ -152,18 +149,13 @@ function staleCopy(
     ];
   }
   const attribute = invalidationAttribute(copy);
-  if (isUnseen(blueprint, attribute)) return [];
   // A write of other data that the design problem lists cannot invalidate this entry, whatever the author answers.
-  const mayBeEntry = ({ name }: Step): boolean =>
-    isInForce(ACCEPTS_UNSUPPORTED_ANSWERS, blueprint.edition) ||
-    name === data ||
-    !blueprint.data(name).isListed;
+  const mayBeEntry = ({ name }: Step): boolean => name === data || !blueprint.data(name).isListed;
   const candidates = steps.filter((step) => mayInvalidate(step, read) && mayBeEntry(step));
   const picked = whichStep(blueprint, candidates, {
     attribute,
     question: { rule: "ask-clearing-step", params: { box, data, limitSeconds } },
     ifNone: finding,
-    unseen: ttl === "cleared" || candidates.length > 0 ? NOT_SHOWN : undefined,
     at: read,
   });
   if (!Array.isArray(picked)) return [picked];
@@ -202,12 +194,7 @@ function uncheckedInvalidations(blueprint: Blueprint): Diagnostic[] {
 /** Whether a server's own copy relies on a TTL to stay fresh, although no step loads that copy again. */
 function expiresWithoutReload(blueprint: Blueprint, read: Step): boolean {
   const { verb, name, to, attributes } = read;
-  if (
-    isInForce(ACCEPTS_UNSUPPORTED_ANSWERS, blueprint.edition) ||
-    verb !== "read" ||
-    !isLocal(read)
-  )
-    return false;
+  if (verb !== "read" || !isLocal(read)) return false;
   if (attributes.ttl === undefined || blueprint.data(name).fresh === undefined) return false;
   const mayLoad = (it: Step): boolean =>
     it.from === to

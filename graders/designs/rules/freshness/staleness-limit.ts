@@ -1,8 +1,6 @@
 import type { Blueprint, Route, Stored } from "../../calculate/blueprint.ts";
 import { type Step, isCacheRead } from "../../design/design.ts";
 import { isId, mentions, namesFor } from "../../sheet/tables/column-kinds.ts";
-import { STALENESS_COVERS_ALTERNATIVES, TIMED_WORK } from "../../task/editions/behavior-changes.ts";
-import { isInForce } from "../../task/editions/editions.ts";
 import type { Entity } from "../../task/system.ts";
 import { lastWord } from "../../text/names.ts";
 import { namesBypass } from "../flow/bypasses.ts";
@@ -17,11 +15,9 @@ import { timerSeconds, ttlSecondsOf } from "./timer-delays.ts";
  */
 export function stalenessLimit(blueprint: Blueprint, reader: Route, data: string): Stored["fresh"] {
   const { isListed, fresh } = blueprint.data(data);
-  if (!isInForce(TIMED_WORK, blueprint.edition)) return fresh;
   if (isListed) {
     const own = readLimit(blueprint, reader, data) ?? fresh ?? pullLimit(blueprint, reader, data);
-    if (own !== undefined || !isInForce(STALENESS_COVERS_ALTERNATIVES, blueprint.edition))
-      return own;
+    if (own !== undefined) return own;
     return limitOfOtherWay(blueprint, reader, data);
   }
   const bypass = blueprint.task.dataFlow?.bypasses?.find((it) => namesBypass(blueprint, data, it));
@@ -76,7 +72,7 @@ function readLimit(blueprint: Blueprint, { request, steps }: Route, data: string
   const caches = steps.filter(isCacheRead);
   const holdsFinal = (read: Step): boolean => steps.some((it) => it.to === read.to && isFinal(it));
   if (caches.length > 0 && (steps.some(asksSource) || caches.every(holdsFinal))) return undefined;
-  return { after, unless: [], isVital: false, isVersioned: !fresh, ...fresh, within: limit.within };
+  return { after, unless: [], isVersioned: !fresh, ...fresh, within: limit.within };
 }
 
 /**

@@ -74,9 +74,15 @@ test.for<[string, string, string[]]>([
   ["runs seldom", job("1000s", FIND, CLAIM, ROUTE, PUSH), ["job-too-seldom"]],
   ["frees drivers hourly", job("1h", FIND, EXPIRE), ["job-too-seldom"]],
   ["reads no deadline", job("1s", PENDING, CLAIM, ROUTE, PUSH), ["job-misses-deadline-column"]],
+  ["ends with the request's own call to the driver's server", job("1s", FIND, CLAIM, ROUTE), []],
   [
-    "pushes nothing",
-    job("1s", FIND, "Matcher->>Maps provider: call other", CLAIM, ROUTE),
+    "calls any of the socket servers",
+    job("1s", FIND, CLAIM, "Matcher-)Socket servers: [route=any] offer"),
+    ["job-stops-short"],
+  ],
+  [
+    "offers nothing",
+    job("1s", FIND, "Matcher->>Maps provider: call other", CLAIM),
     ["job-stops-short"],
   ],
 ])("a job that %s", ([, jobs, rules]) => {
@@ -88,10 +94,6 @@ test("a push counts only if the job reaches its server", () => {
   expect(blockingFindings("uber", { jobs: job("1s", FIND, CLAIM, PUSH) })).toContain(
     "job-stops-short",
   );
-});
-
-test("an older sheet keeps its slow job", () => {
-  expect(blockingFindings("uber", [["every 1s", "every 1h"]], 3)).toEqual([]);
 });
 
 const QUEUED = "Trips DB-)Kafka: relay\nKafka-)Matcher: deliver [ack=after]";
@@ -133,4 +135,10 @@ test("a job that puts the ride back into its queue must run in time", () => {
 test("a timeout in memory dies with its server", () => {
   const steps = `Trip service->>Matcher: match\n${OFFER}\nopt timeout\n${OFFER}\nend`;
   expect(findingsOfBooking(steps, job("1m", PENDING))).toContain("work-never-resumed");
+});
+
+test("a job that calls the driver's server must have looked for another driver", () => {
+  const steps = `Trip service->>Matcher: match\n${OFFER}`;
+  expect(findingsOfBooking(steps, job("1s", FIND, CLAIM, ROUTE))).not.toContain("job-stops-short");
+  expect(findingsOfBooking(steps, job("1s", FIND, EXPIRE, ROUTE))).toContain("job-stops-short");
 });

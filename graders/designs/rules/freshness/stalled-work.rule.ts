@@ -104,7 +104,6 @@ const MESSAGES = {
 export const STALLED_WORK_RULE: Rule<typeof MESSAGES> = {
   title: "Stalled work is taken up in time",
   topic: "crash",
-  since: 4,
   statement:
     "A job that your design relies on must run in time, find its rows and finish its work.",
   stage: "request",

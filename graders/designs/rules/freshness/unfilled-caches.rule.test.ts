@@ -7,7 +7,6 @@ const unbacked = "API->>Redis: read pages\nopt miss\nAPI->>API: []\nend\nAPI->>D
 
 test.each<ToyCase>([
   ["a cache before its database is taken to be filled", { get }, []],
-  ["also in the second edition", { get, edition: 2 }, []],
   ["also without a block", { get: "API->>Redis: read rows\nAPI->>DB: read rows" }, []],
   ["also if it holds answers", { get: get.replace("read rows", "read pages") }, []],
   ["a miss fills it", { get: CACHED_READ }, []],
@@ -26,20 +25,16 @@ test.each<ToyCase>([
     { get: unbacked },
     [fails("cache-not-filled", { data: "pages", box: "Redis" })],
   ],
-  ["the first edition does not mind that", { get: unbacked, edition: 1 }, []],
 ])("%s", (_, toy, expected) => {
   expect(gatesOf(toy)).toMatchObject(expected);
 });
 
-test("an implied fill is shown, and loads the cache in every edition", () => {
-  const ratesIn = (edition: number) =>
+test("an implied fill is shown, and loads the cache", () => {
+  const ratesIn = () =>
     ["Redis", "DB"].map((box) =>
-      Math.round(
-        judgeToy({ get, edition }).boxes.find(({ name }) => name === box)!.requestsPerSecond!,
-      ),
+      Math.round(judgeToy({ get }).boxes.find(({ name }) => name === box)!.requestsPerSecond!),
     );
   // 1,000 reads, of which 100 miss, and 1,000 writes to the database.
-  expect(ratesIn(2)).toEqual([1_100, 1_100]);
-  expect(ratesIn(3)).toEqual([1_100, 1_100]);
+  expect(ratesIn()).toEqual([1_100, 1_100]);
   expect(judgeToy({ get }).paths[1]!.steps[1]!.text).toContain("taken to be filled");
 });

@@ -25,7 +25,6 @@ const MESSAGES = {
 export const UNFILLED_CACHES_RULE: Rule<typeof MESSAGES> = {
   title: "Each cache has a source for its data",
   topic: "steps",
-  since: 2,
   stage: "request",
   find: unfilledCaches,
   messages: MESSAGES,

@@ -58,20 +58,6 @@ export const DELIVERY_MESSAGES = {
     headline: (p) => lostMessageHeadline(`It gets no further than ${p.box}.`),
     examples: [{ box: "Chat" }],
   }),
-  "ask-connection-lookup": defineMessage({
-    word: (p: AtStep): Message =>
-      questionAt(
-        p.at,
-        "Which step finds the recipient's machine, in a record that is updated whenever a device connects?",
-      ),
-    examples: [{ at: { from: "API", to: "Chat" } }],
-  }),
-  "connection-record-not-checked": defineMessage({
-    isOnTrust: true,
-    word: (): Message => ({
-      what: "Whether your record of the devices' connections is kept up to date.",
-    }),
-  }),
   "message-to-all-machines": defineMessage({
     skill: "bottlenecks",
     word: (p: { box: string; perSecond: number }): Message => ({

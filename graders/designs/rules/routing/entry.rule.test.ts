@@ -1,30 +1,20 @@
 import { describe, expect, test } from "vitest";
-import { judgeChanged } from "../../../fixtures/design-sheet.ts";
 import { fails } from "../../../fixtures/findings.ts";
 import { shortenerSheet } from "../../../fixtures/round-sheets.ts";
 import { gatesOf, judgeToy } from "../../../fixtures/toy-design.ts";
-import { answered, judge } from "../../../fixtures/whole-shortener.ts";
+import { judge } from "../../../fixtures/whole-shortener.ts";
 
-describe("in a mock interview of edition 3, clients that call a service directly", () => {
-  const direct = shortenerSheet({ edition: 3 }).replace(" [spread=dns]", "");
+describe("in a mock interview, clients that call a service directly", () => {
+  const direct = shortenerSheet().replace(" [spread=dns]", "");
 
-  test("are asked about once, and calls between services never", () => {
-    expect(judge(direct, 3).questions.map(({ rule }) => rule)).toEqual(["ask-what-spreads"]);
-    expect(judgeChanged("recommendations", {}).questions).toEqual([]);
-  });
-
-  test("get the load balancer that their author answers with, which needs no size", () => {
-    const { missedGates, boxes, paths } = judge(
-      answered(direct, "ask-what-spreads", "balancer", 3),
-      3,
-    );
-    expect(missedGates).toEqual([]);
-    expect(boxes.find(({ kind }) => kind === "balancer")).not.toHaveProperty("size");
-    for (const { steps } of paths) expect(steps[0]?.text).toContain("Load balancer");
+  test("are assumed to be spread, without a question", () => {
+    const { questions, assumptions } = judge(direct);
+    expect(questions).toEqual([]);
+    expect(assumptions).toContainEqual(expect.objectContaining({ attribute: "spread" }));
   });
 
   test("fail if nothing spreads them", () => {
-    expect(judge(answered(direct, "ask-what-spreads", "spread=none", 3), 3).missedGates).toEqual([
+    expect(judge(shortenerSheet().replace("spread=dns", "spread=none")).missedGates).toEqual([
       "entry",
     ]);
   });
@@ -45,10 +35,6 @@ test("a single machine needs nothing in front of it", () => {
   const { missedGates } = judgeToy({ ...unspread, box: "API | service | 1" });
   expect(missedGates).toContain("machine");
   expect(missedGates).not.toContain("entry");
-});
-
-test("the first edition does not judge how requests are spread", () => {
-  expect(gatesOf({ ...unspread, edition: 1 })).toEqual([]);
 });
 
 test("a call over a connection that is already open needs no spreading", () => {

@@ -36,7 +36,6 @@ const MESSAGES = {
 export const ENTRY_RULE: Rule<typeof MESSAGES> = {
   title: "Something spreads the clients' requests",
   topic: "load",
-  since: 2,
   stage: "sheet",
   check: checkEntry,
   messages: MESSAGES,

@@ -13,10 +13,9 @@ const hot = (perSecond: number) => [
   }),
 ];
 
-function gatesWith(key: string, rate: number, edition: number, route = "") {
+function gatesWith(key: string, rate: number, route = "") {
   return gatesOf({
     rows,
-    edition,
     putTask: { rate: `${rate} / second` },
     box: `Kafka | queue | | | | ${key}\nDB | sql | | 2 | 3 | userID`,
     put: `API->>Kafka: send [${route}]\nKafka-)Worker: deliver [ack=after]\nWorker->>DB: write rows`,
@@ -25,19 +24,17 @@ function gatesWith(key: string, rate: number, edition: number, route = "") {
 
 // The busiest ad has 80% of the messages, and one worker takes 5,000 a second.
 test.each([
-  ["adID", 15_000, 2, hot(12_000)],
-  ["userID", 15_000, 2, []],
-  ["adID", 6_500, 2, hot(5_200)],
-  ["adID", 6_250, 2, []],
-  ["adID", 13_000, 1, hot(10_400)],
-  ["adID", 12_500, 1, []],
-])("a queue by %s with %i messages a second, in edition %i", (key, rate, edition, expected) => {
-  expect(gatesWith(key, rate, edition)).toMatchObject(expected);
+  ["adID", 15_000, hot(12_000)],
+  ["userID", 15_000, []],
+  ["adID", 6_500, hot(5_200)],
+  ["adID", 6_250, []],
+])("a queue by %s with %i messages a second", (key, rate, expected) => {
+  expect(gatesWith(key, rate)).toMatchObject(expected);
 });
 
 test("the route of a message counts, and not the key of its queue", () => {
-  expect(gatesWith("userID", 15_000, 2, "route=by:adID")).toMatchObject(hot(12_000));
-  expect(gatesWith("adID", 15_000, 2, "route=by:userID")).toEqual([]);
+  expect(gatesWith("userID", 15_000, "route=by:adID")).toMatchObject(hot(12_000));
+  expect(gatesWith("adID", 15_000, "route=by:userID")).toEqual([]);
 });
 
 test("a later queue may have a hot key, since it may carry sums", () => {

@@ -38,7 +38,6 @@ const MESSAGES = {
 export const HOT_PARTITIONS_RULE: Rule<typeof MESSAGES> = {
   title: "One consumer keeps up with a queue's busiest partition",
   topic: "hotKey",
-  since: 1,
   stage: "request",
   find: hotPartitions,
   messages: MESSAGES,
@@ -76,8 +75,6 @@ export function hotPartitions(blueprint: Blueprint, route: Route): Finding[] {
       perSecond,
       limit: reads,
     };
-    return perSecond > blueprint.edition.thresholds.hotKey * reads
-      ? gate({ rule: "hot-partition", params }, step)
-      : [];
+    return perSecond > reads ? gate({ rule: "hot-partition", params }, step) : [];
   });
 }

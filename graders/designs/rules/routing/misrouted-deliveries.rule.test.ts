@@ -5,9 +5,8 @@ import { gatesOf } from "../../../fixtures/toy-design.ts";
 const ASKS_ROUTE = [asksFor("route", "ask-connection-route")];
 const TO_ALL = "API-)Bus: send\nBus-)API: deliver [route=all]";
 
-function gatesWith(steps: string, rate: number, servers = 9, edition = 3) {
+function gatesWith(steps: string, rate: number, servers = 9) {
   return gatesOf({
-    edition,
     putTask: { rate: `${rate} / second` },
     getTask: { ways: [{ hold: 1 }], devices: { count: 9, wokenBy: "put", maxDelay: "second" } },
     box: `DB | sql | | 3 | 3\nAPI | service | ${servers}`,
@@ -24,25 +23,21 @@ test.each([
   ],
   ["DB-)Worker: relay\nWorker-)API: [route=by:messageID]", ASKS_ROUTE],
   ["API->>API: [route=registry]", [fails("connection-not-recorded", { listener: "get" })]],
+  ["API->>Redis: read other\nAPI->>API: [route=registry]", [fails("connection-not-recorded")]],
   [
-    "API->>Redis: read other\nAPI->>API: [route=registry]",
-    [asksFor("connectionStep", "ask-connection-lookup")],
-  ],
-  ["API->>Redis: read other\nAPI->>API: [route=registry, connectionStep=put.read-other]", []],
-  [
-    "API->>Redis: read other\nAPI->>API: [route=registry, connectionStep=none]",
+    "API->>Redis: read other\nAPI->>API: [route=registry, connectionStep=put.read-other]",
     [fails("connection-not-recorded")],
   ],
   ["API->>Redis: read sessions\nAPI->>API: [route=registry]", []],
   ["API-)Bus: send\nBus-)API: deliver [route=subscription]", []],
   [TO_ALL, [fails("message-to-all-machines", { box: "API", perSecond: 15_000 })]],
 ])("15,000 messages a second: %j", (steps, expected) => {
-  expect(gatesWith(steps, 15_000)).toMatchObject(expected);
+  expect(gatesWith(steps, 15_000, 30)).toMatchObject(expected);
 });
 
 test("a broadcast is blamed beyond the 5,000 messages a second that one machine can take", () => {
-  expect(gatesWith(TO_ALL, 5_000, 9, 2)).toMatchObject([fails("box-overloaded")]);
-  expect(gatesWith(TO_ALL, 5_001, 9, 2)[0]).toMatchObject(fails("message-to-all-machines"));
+  expect(gatesWith(TO_ALL, 5_000, 9)).toMatchObject([fails("box-overloaded")]);
+  expect(gatesWith(TO_ALL, 5_001, 9)[0]).toMatchObject(fails("message-to-all-machines"));
 });
 
 // A machine also answers a ninth of the senders: 4,600 + 4,600 / 9 is more than 5,000.
@@ -60,7 +55,6 @@ test.each([
   ["by:rowID", []],
 ])("a server that keeps subscriptions by a key gets its messages by route=%s", (route, gates) => {
   const found = gatesOf({
-    edition: 3,
     getTask: { ways: [{ hold: 1 }], devices: { count: 9, wokenBy: "put", maxDelay: "second" } },
     box: "DB | sql | | 3 | 3\nAPI | service | 9",
     get: "Client->>API: hold\nAPI-)Worker: [route=by:rowID]",

@@ -2,7 +2,7 @@ import { expect, test } from "vitest";
 import { findingsAt, gradeChanged } from "../../../fixtures/design-sheet.ts";
 import type { DesignVerdict } from "../../review/verdict/design-verdict.ts";
 
-function judge(partitionKey: string, route: string, edition = 5): DesignVerdict {
+function judge(partitionKey: string, route: string): DesignVerdict {
   const changes = {
     boxes: `| Snapshots | object | | | | |\n| Prefix store | service | | 4 | 12 | ${partitionKey} |`,
     requests: {
@@ -24,7 +24,7 @@ function judge(partitionKey: string, route: string, edition = 5): DesignVerdict 
     },
     isUnsized: true,
   };
-  return gradeChanged("typeahead", changes, { edition, skipsIncidents: true }).design!;
+  return gradeChanged("typeahead", changes, { skipsIncidents: true }).design!;
 }
 
 const rulesOf = (verdict: DesignVerdict): string[] =>
@@ -39,7 +39,6 @@ test.for([
   const verdict = judge(partitionKey, route);
   expect(rulesOf(verdict)).toEqual(["read-misses-shards"]);
   expect(verdict.challenges.find(({ id }) => id === "everyLetter")?.state).toBe("failed");
-  expect(rulesOf(judge(partitionKey, route, 4))).toEqual([]);
 });
 
 test("a design that asks all shards outscores a design that asks one", () => {

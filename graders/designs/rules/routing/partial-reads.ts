@@ -4,7 +4,7 @@ import { isSameKey } from "../../design/is-same-key.ts";
 import { hasOneOwner, keyIn, routeOf } from "../../design/routes.ts";
 import type { Message } from "../../text/message.ts";
 import { askFor, placeOf } from "../ask.ts";
-import { type Finding, gate, since } from "../check.ts";
+import { type Finding, gate } from "../check.ts";
 import { defineMessage } from "../rule.ts";
 import { isKeySynonym } from "../steps/key-synonyms.ts";
 import { approachOf, CHANGE_ROUTE } from "../steps/owners.ts";
@@ -31,10 +31,7 @@ export const PARTIAL_READ_MESSAGES = {
 export function partialReads(blueprint: Blueprint, route: Route): Finding[] {
   const reads = route.steps.filter((step) => readsDividedData(blueprint, step));
   const findings = reads.flatMap((read) => partialRead(blueprint, route, read) ?? []);
-  return since(
-    5,
-    findings.map((it) => ({ ...it, topic: "load" })),
-  );
+  return findings.map((it) => ({ ...it, topic: "load" }));
 }
 
 /** Whether a server reads its own shard of some data, and has no other place to look. */

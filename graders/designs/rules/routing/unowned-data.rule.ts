@@ -11,7 +11,6 @@ const MESSAGES = { ...OWNER_MESSAGES, ...PARTIAL_READ_MESSAGES };
 export const UNOWNED_DATA_RULE: Rule<typeof MESSAGES> = {
   title: "Data in a server's memory has one owner",
   topic: "race",
-  since: 1,
   stage: "request",
   needsAllRequests: true,
   find: (blueprint, route) => [...unownedData(blueprint, route), ...partialReads(blueprint, route)],

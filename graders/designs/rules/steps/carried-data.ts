@@ -1,16 +1,13 @@
 import type { Blueprint } from "../../calculate/blueprint.ts";
 import { placementOf, tableOf } from "../../calculate/placement-of.ts";
 import type { Step } from "../../design/design.ts";
-import { ACCEPTS_UNSUPPORTED_ANSWERS } from "../../task/editions/behavior-changes.ts";
-import { isInForce } from "../../task/editions/editions.ts";
 
 /**
  * Whether a step that reads or writes other data can substitute for a read or write of the data `name`. If the
  * two are in separate tables, some step must copy the data from one table to the other.
  */
 export function mayCarry(blueprint: Blueprint, step: Step, name: string): boolean {
-  if (isInForce(ACCEPTS_UNSUPPORTED_ANSWERS, blueprint.edition) || !isRecognized(blueprint, step))
-    return true;
+  if (!isRecognized(blueprint, step)) return true;
   const table = tableOf(blueprint, { name });
   if (table === undefined || table === tableOf(blueprint, step)) return true;
   const [source, target] = step.verb === "read" ? [name, step.name] : [step.name, name];

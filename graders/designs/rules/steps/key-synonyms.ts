@@ -1,18 +1,16 @@
 import type { Blueprint } from "../../calculate/blueprint.ts";
 import { isSameKey } from "../../design/is-same-key.ts";
-import { ACCEPTS_KEY_SYNONYMS } from "../../task/editions/behavior-changes.ts";
-import { isInForce } from "../../task/editions/editions.ts";
 
 /**
  * Whether the key that the author wrote is a synonym of the column `key` and of no other
  * column, as `domain` is of `host`.
  */
 export function isKeySynonym(
-  { design, edition }: Blueprint,
+  { design }: Blueprint,
   written: string | undefined,
   key: string | undefined,
 ): boolean {
-  if (!written || !key || !isInForce(ACCEPTS_KEY_SYNONYMS, edition)) return false;
+  if (!written || !key) return false;
   const meant = design.keys.model.entities
     .flatMap(({ columns }) => columns)
     .filter(({ name, synonyms }) => [name, ...synonyms].some((it) => isSameKey(it, written)));

@@ -6,7 +6,6 @@ import { stepText, theRequest } from "../../text/phrases.ts";
 import { type Finding, gate } from "../check.ts";
 import { defineMessage } from "../rule.ts";
 import { unlessReplaced } from "./stand-ins.ts";
-import { unlessMisread } from "./unless-misread.ts";
 import { askAboutNames, UNMATCHED_NAME_MESSAGES } from "./unmatched-names.ts";
 import { type Access, READ_WHERE_WRITTEN } from "./unwritten-reads.ts";
 
@@ -97,10 +96,9 @@ export function missingStep(blueprint: Blueprint, route: Route): Finding | undef
   if (attempt?.branch === "rare")
     return gate({ rule: "step-only-after-failure", params: { step: stepName } }, attempt);
   if (attempt?.verb === "write")
-    return unlessMisread(
-      blueprint,
-      gate({ rule: "write-not-durable", params: { data: name, box: attempt.to.name } }, attempt),
-      steps.filter((step) => step.verb === "write" && step.name === name),
+    return gate(
+      { rule: "write-not-durable", params: { data: name, box: attempt.to.name } },
+      attempt,
     );
   if (attempt?.verb === "read")
     return gate(
@@ -133,11 +131,5 @@ export function missingStep(blueprint: Blueprint, route: Route): Finding | undef
     isGate: true,
     line,
   };
-  const alike = steps.filter(
-    (step) => step.verb === verb && (verb === "read" || step.branch !== "miss"),
-  );
-  const missing = isData ? unlessMisread(blueprint, finding, alike) : finding;
-  // Only steps in the current notation can store an answer. Steps in the older English format have `isGuessed`.
-  const isTyped = steps.every(({ isGuessed }) => isGuessed === undefined);
-  return isTyped ? unlessReplaced(blueprint, route, stepName, missing) : missing;
+  return unlessReplaced(blueprint, route, stepName, finding);
 }

@@ -17,7 +17,6 @@ test.each<ToyCase>([
     [fails("rows-in-object-store", { data: "rows", box: "DB", perSecond: 11 })],
   ],
   ["rows in object storage, used 10 times a second", { box: OBJECTS, ...rates(5, 5) }, []],
-  ["rows in object storage, in the first edition", { box: OBJECTS, edition: 1 }, []],
   [
     "over a petabyte of files in a database",
     { rows: files("1001 * TB") },
@@ -26,7 +25,6 @@ test.each<ToyCase>([
   ["a petabyte of files in a database", { rows: files("1000 * TB") }, []],
   ["over a petabyte of small rows in a database", { rows: { total: "1001 * TB" } }, []],
   ["files in object storage", { rows: files("1001 * TB"), box: OBJECTS }, []],
-  ["files in a database, in the first edition", { rows: files("1001 * TB"), edition: 1 }, []],
 ])("%s", (_, toy, expected) => {
   expect(findingsIn(judgeToy(toy), "request.put")).toMatchObject(expected);
 });

@@ -27,6 +27,6 @@ test.for<[string, [string, string][], string[]]>([
     ["scenario-not-handled"],
   ],
 ])("an inbox entry that is %s", ([, edits, rules]) => {
-  const verdict = gradeEdited("whatsapp", { edits }, { edition: 4 }).design!;
+  const verdict = gradeEdited("whatsapp", { edits }).design!;
   expect(findingsAt(verdict, "question.tunnel").map(({ rule }) => rule)).toEqual(rules);
 });

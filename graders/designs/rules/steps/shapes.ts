@@ -17,8 +17,6 @@ import {
   stepsBefore,
 } from "../../design/design.ts";
 import type { Condition, StepCondition } from "../../task/condition.ts";
-import { SHARED_QUEUE_INCLUDES_CONSUMERS } from "../../task/editions/behavior-changes.ts";
-import { isInForce } from "../../task/editions/editions.ts";
 import { isAmongKinds } from "../../task/capacities.ts";
 import { hasFact } from "../../task/products.ts";
 import { mayKnowResult, possibleApprovals } from "./approvals.ts";
@@ -149,7 +147,7 @@ export function hasLayout(blueprint: Blueprint, condition: Condition): boolean {
   if (!("noSharedQueue" in condition)) return false;
   return !shareQueue(
     condition.noSharedQueue.map((id) => upToProvider(blueprint.route(id)?.steps ?? [])),
-    isInForce(SHARED_QUEUE_INCLUDES_CONSUMERS, blueprint.edition),
+    true,
   );
 }
 

@@ -1,6 +1,6 @@
 import { describe, expect, test } from "vitest";
-import { gradeEdited } from "../../../fixtures/design-sheet.ts";
 import type { DesignVerdict } from "../../review/verdict/design-verdict.ts";
+import { gradeAsking, gradeEdited } from "../../../fixtures/design-sheet.ts";
 
 const edited = (slug: string, ...edits: [string, string][]) => gradeEdited(slug, { edits }).design!;
 const faultsIn = ({ checks }: DesignVerdict) => checks.flatMap(({ faults }) => faults);
@@ -88,11 +88,7 @@ describe("usage for billing", () => {
 });
 
 test("a claim on the booking is offered as the claim on its seats", () => {
-  const verdict = gradeEdited(
-    "ticket-booking",
-    { edits: [["latePayment: c", "latePayment: d"]] },
-    { edition: 3 },
-  ).design!;
+  const verdict = gradeAsking("ticket-booking", { questions: "latePayment: d" }).design!;
   const question = faultsIn(verdict).find(({ rule }) => rule === "ask-supporting-step");
   expect(JSON.stringify(question?.asks)).toContain("buy.write-bookings");
 });

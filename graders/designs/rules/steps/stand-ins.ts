@@ -9,8 +9,6 @@ import { asDrawn, capitalized, stepText, theRequest } from "../../text/phrases.t
 import { arrowOf, askFor, placeOf } from "../ask.ts";
 import type { Finding } from "../check.ts";
 import { defineMessage } from "../rule.ts";
-import { ACCEPTS_UNSUPPORTED_ANSWERS } from "../../task/editions/behavior-changes.ts";
-import { isInForce } from "../../task/editions/editions.ts";
 import { mayCarry } from "./carried-data.ts";
 
 interface RequiredStep {
@@ -90,7 +88,6 @@ export function unsupportedSubstitute(blueprint: Blueprint, route: Route): Findi
  */
 function mayGoWithout(blueprint: Blueprint, { steps }: Route, stepName: string): boolean {
   const [verb, name = ""] = stepName.split(" ");
-  if (isInForce(ACCEPTS_UNSUPPORTED_ANSWERS, blueprint.edition)) return true;
   const followers = blueprint.routes.filter((it) => it.steps !== steps && picksUp(it, steps));
   const isData = verb === "read" || verb === "write";
   const isElsewhere = followers.some(

@@ -9,7 +9,6 @@ const UNFED = [fails("queue-not-fed", { request: "put", box: "Kafka", step: "wri
 
 test.each<ToyCase>([
   ["nothing feeds the queue", { put: CONSUME }, UNFED],
-  ["the second edition does not mind", { put: CONSUME, edition: 2 }, []],
   ["the request feeds it", { put: `API->>Kafka: send\n${CONSUME}` }, []],
   ["the consumer is drawn first", { put: `${CONSUME}\nAPI->>Kafka: send` }, []],
   [

@@ -9,10 +9,10 @@ import {
 } from "../../design/design.ts";
 import type { Message } from "../../text/message.ts";
 import { theRequest } from "../../text/phrases.ts";
-import { type Check, countsIn, distinct, type Finding, gate, since } from "../check.ts";
+import { type Check, distinct, type Finding, gate } from "../check.ts";
 import { defineMessage, type Rule } from "../rule.ts";
 import { type ReportedStep, reportedStep, stepPhrase } from "./reported-step.ts";
-import { type Headline, type HeadlineContext } from "../headline.ts";
+import type { Headline, HeadlineContext } from "../headline.ts";
 
 interface Gap extends ReportedStep {
   /** The request that lacks the feeding step. Absent if any request or job could supply it. */
@@ -66,7 +66,6 @@ const MESSAGES = {
 export const UNFED_STEPS_RULE: Rule<typeof MESSAGES> = {
   title: "Data reaches its store",
   topic: "steps",
-  since: 3,
   stage: "design",
   // The step that feeds a queue may be in a request that is not drawn yet.
   needsAllRequests: true,
@@ -89,9 +88,9 @@ export const UNFED_STEPS_RULE: Rule<typeof MESSAGES> = {
 function checkFlow(blueprint: Blueprint): Check[] {
   const faults = distinct(
     blueprint.routes.flatMap(
-      (route) => firstGap(blueprint, route) ?? since(4, undelivered(blueprint, route)),
+      (route) => firstGap(blueprint, route) ?? undelivered(blueprint, route),
     ),
-  ).filter((it) => countsIn(blueprint.edition, it));
+  );
   return faults.length === 0
     ? []
     : [{ id: "flow", label: "Data reaches its store", weight: 0, faults }];

@@ -8,8 +8,6 @@ import {
   isLocal,
   stepsBefore,
 } from "../../design/design.ts";
-import { ACCEPTS_UNSUPPORTED_ANSWERS } from "../../task/editions/behavior-changes.ts";
-import { isInForce } from "../../task/editions/editions.ts";
 import { FILLED_BY } from "../../task/further-attributes.ts";
 import type { Diagnostic } from "../../text/diagnostic.ts";
 import type { Message } from "../../text/message.ts";
@@ -115,15 +113,11 @@ function neverWritten(blueprint: Blueprint, step: Step, writer: string): Finding
   const finding = { rule: "read-never-written", params: { ...params, writer, isReplica } } as const;
   const { from: sources } = blueprint.task.dataFlow?.derived?.find((it) => it.data === name) ?? {};
   const mayBeSource = (data: string): boolean =>
-    isInForce(ACCEPTS_UNSUPPORTED_ANSWERS, blueprint.edition) ||
-    !blueprint.data(data).isListed ||
-    (sources?.includes(data) ?? true);
+    !blueprint.data(data).isListed || (sources?.includes(data) ?? true);
   const isFed = blueprint.steps.some(
     (it) => it.to === to && it.verb !== "read" && mayBeSource(it.name),
   );
-  // Only steps in the current notation can store an answer. Steps in the older English format have `isGuessed`.
-  const mayFillItself =
-    (isReplica || (isFed && !isWritten && !isCacheRead(step))) && step.isGuessed === undefined;
+  const mayFillItself = isReplica || (isFed && !isWritten && !isCacheRead(step));
   const answer = blueprint.steps.find(
     (it) => it.to === to && it.name === name && "filledBy" in it.attributes,
   )?.attributes.filledBy;

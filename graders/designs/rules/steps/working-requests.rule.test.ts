@@ -199,7 +199,7 @@ test.each([
 });
 
 test("a partial sheet cannot pass until all core requests are drawn", () => {
-  const partial = SHEET.replace(/^edition: /m, "partial: true\n$&");
+  const partial = SHEET.replace(/^set: /m, "partial: true\n$&");
   const withoutStats = partial.replace("Client->>Web: stats\nWeb->>MySQL: read clicks", "");
   expect(judge(partial).missedGates).toEqual([]);
   expect(judge(withoutStats).missedGates).toEqual([]);

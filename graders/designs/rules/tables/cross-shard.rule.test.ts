@@ -1,5 +1,5 @@
 import { describe, expect, test } from "vitest";
-import { type Changes, gradeChanged, judgeChanged } from "../../../fixtures/design-sheet.ts";
+import { type Changes, judgeChanged } from "../../../fixtures/design-sheet.ts";
 
 function rulesOn(slug: string, changes: Changes): string[] {
   const { checks, isComputed } = judgeChanged(slug, { ...changes, isUnsized: true });
@@ -43,12 +43,6 @@ describe("an idempotency key", () => {
     expect(rulesOn("photo-sharing", { boxes, dataModel })).toEqual(["ask-shard-of-duplicate"]);
     const apart = `${dataModel}\nattempts(owner_id pk, idempotency_key pk, photo_id)`;
     expect(rulesOn("photo-sharing", { boxes, dataModel: apart })).toEqual([]);
-  });
-
-  test("is not judged in the second edition", () => {
-    const changes = onJobs("sql | | 60 | 3 | jobID", "id=uuid, shard=own");
-    const { checks } = gradeChanged("job-scheduler", changes, { edition: 2 }).design!;
-    expect(checks.map(({ id }) => id)).not.toContain("crossShard");
   });
 });
 

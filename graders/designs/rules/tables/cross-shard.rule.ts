@@ -78,7 +78,6 @@ const MESSAGES = {
 export const CROSS_SHARD_RULE: Rule<typeof MESSAGES> = {
   title: "Unique keys and transactions fit the partition key",
   topic: "schema",
-  since: 3,
   statement: "In most stores, a unique key or a transaction holds only within one shard.",
   stage: "load",
   check: checkAcrossShards,

@@ -1,5 +1,4 @@
 import { describe, expect, test } from "vitest";
-import { FIRST_EDITION } from "../../task/editions/editions.ts";
 import { bindModel } from "../../sheet/tables/bind-model.ts";
 import { readEntities } from "../../sheet/tables/parse-entities.ts";
 import type { Column, Entity } from "../../task/system.ts";
@@ -121,7 +120,7 @@ const GIVEN: readonly Given[] = [
 const ENTITIES = GIVEN.map(entityOf);
 
 function judge(text: string): DataModelVerdict {
-  return judgeDataModel(bindModel(text, 5, ENTITIES), FIRST_EDITION);
+  return judgeDataModel(bindModel(text, 5, ENTITIES));
 }
 
 describe("the verdict", () => {

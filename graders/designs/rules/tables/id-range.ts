@@ -20,7 +20,7 @@ const BITS: Readonly<Record<string, number>> = {
   serial4: 32,
 };
 
-/** The types that edition 2 recognized as small IDs. It treated each of them as 32 bits. */
+/** The integer types of at most 32 bits that are common in SQL. */
 const TAKEN_FOR_32_BITS =
   /^\W*(?:unsigned )?(?:u?int(?:32)?|integer|int4|serial4?|smallint|mediumint)\b/i;
 

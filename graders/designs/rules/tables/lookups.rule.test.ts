@@ -12,7 +12,7 @@ function grade(
   model: string,
   ...picks: string[]
 ): WorksheetReport & { model: string } {
-  const report = gradeChanged(slug, { dataModel: model }, { edition: 3 });
+  const report = gradeChanged(slug, { dataModel: model });
   const [pick, ...rest] = picks;
   if (pick === undefined) return { ...report, model };
   const choices = report.design!.questions.flatMap((it) => it.choices);
@@ -73,7 +73,7 @@ describe("a read that no key serves", () => {
     expect(design!.checks.flatMap(({ faults }) => faults)).toMatchObject([
       { rule, params: { rows: 4e10 } },
     ]);
-    expect([reached, dataModel.points, design!.credit]).toEqual([false, 8, 1]);
+    expect([reached, dataModel.points]).toEqual([false, 8]);
   });
 
   test("fails on a new index of the wrong column, until a key serves it", () => {
@@ -92,10 +92,6 @@ describe("a read that no key serves", () => {
     const byId = `${model}\nindex (tweet_id)`;
     expect(rulesOf(grade("twitter", byId))).toEqual(["ask-lookup"]);
     expect(rulesOf(grade("twitter", `${byId}\nindex (author_id, created_at)`))).toEqual([]);
-  });
-
-  test("is not judged in the first edition", () => {
-    expect(gradeChanged("twitter", { dataModel: ONE_WAY }, { edition: 1 }).reached).toBe(true);
   });
 
   test("is answered in a comment if the data model is SQL", () => {
@@ -173,7 +169,7 @@ describe("a chat", () => {
   test("with unusual names is only asked, and passes with full points", () => {
     const open = grade("whatsapp", UNUSUAL).design!.checks.flatMap(({ faults }) => faults);
     expect(open.filter(({ isQuestion }) => isQuestion !== true)).toEqual([]);
-    const columns = ["room_events.pos holds", "room_events.room holds the chat"];
+    const columns = ["room_events.room holds the chat", "room_events.pos holds"];
     const report = grade("whatsapp", UNUSUAL, ...TABLES, ...columns);
     expect(rulesOf(report)).toEqual([]);
     expect(report.reached).toBe(true);
@@ -232,16 +228,6 @@ test("a blank data model is asked nothing", () => {
   const { design, emptyParts } = grade("twitter", "");
   expect(design!.checks.filter(({ part }) => part === "dataModel")).toEqual([]);
   expect(emptyParts).toEqual(["dataModel"]);
-});
-
-test("the first edition says so when it refuses tables for their missing columns", () => {
-  const dataModel = "users(id pk)\ntweets(id pk)\nfollows(id pk)";
-  const report = gradeChanged("twitter", { dataModel }, { edition: 1 });
-  expect(report.emptyParts).toEqual(["dataModel"]);
-  expect(report.dataModel.shortfall).toEqual({
-    rule: "too-few-columns",
-    params: { found: 1, wanted: 6, tables: ["tweets", "follows"] },
-  });
 });
 
 test("a key may begin with the kind of thing that its ID stands for", () => {

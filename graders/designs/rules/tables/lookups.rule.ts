@@ -26,14 +26,11 @@ import { columnFinding, entityFindings, isDenied, spareColumns } from "./missing
 import { hasNaturalKey } from "./natural-key.ts";
 import { oneRowFinding } from "./one-row.ts";
 import { unlessFormality } from "./table-formalities.ts";
-import { ACCEPTS_UNSUPPORTED_ANSWERS } from "../../task/editions/behavior-changes.ts";
-import { isInForce } from "../../task/editions/editions.ts";
 import { isSameName } from "../../text/names.ts";
 
 export const LOOKUPS_RULE: Rule<typeof LOOKUP_MESSAGES> = {
   title: "A key serves each read of a database",
   topic: "schema",
-  since: 2,
   stage: "sheet",
   check: checkLookups,
   messages: LOOKUP_MESSAGES,
@@ -153,7 +150,6 @@ function isTakenOnTrust(blueprint: Blueprint, read: KeyedRead, all: readonly Key
   const { model } = blueprint.design.keys;
   const answer = answersTo(model, read).findLast((it) => !isForAnother(it, read, all));
   if (answer?.way !== "other" && answer?.way !== "knownKey") return false;
-  if (isInForce(ACCEPTS_UNSUPPORTED_ANSWERS, blueprint.edition)) return true;
   if (answer.way === "knownKey")
     return read.placements.some((it) =>
       it.table.keys.some((key) => furtherColumns(read, it, key).length > 0),

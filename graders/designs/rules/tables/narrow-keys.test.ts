@@ -70,8 +70,4 @@ describe("a key that is too narrow", () => {
     expect(withClaim("author")).not.toContain("key-too-narrow");
     expect(withClaim("id")).toContain("key-too-narrow");
   });
-
-  test("is not judged in the first edition", () => {
-    expect(rulesOn("twitter", "follows(follower pk, followee)", 1)).toEqual([]);
-  });
 });

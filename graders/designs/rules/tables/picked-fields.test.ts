@@ -1,20 +1,20 @@
 import { expect, test } from "vitest";
-import { judgeChanged } from "../../../fixtures/design-sheet.ts";
+import { gradeAsking } from "../../../fixtures/design-sheet.ts";
 
 function offered(
   slug: string,
-  changes: Parameters<typeof judgeChanged>[1],
+  changes: Parameters<typeof gradeAsking>[1],
   attribute: string,
 ): string[] {
-  return judgeChanged(slug, changes, 3)
-    .questions.flatMap(({ choices }) => choices.map(({ answer }) => answer))
+  return gradeAsking(slug, changes)
+    .design.questions.flatMap(({ choices }) => choices.map(({ answer }) => answer))
     .filter((answer) => answer.startsWith(`${attribute}=`));
 }
 
 test("a column that holds something else is not offered", () => {
   const dataModel =
     "payments(payment_id pk, idempotency_key unique, basket unique, amount, currency, status)";
-  expect(offered("payments", { dataModel }, "orderID")).toEqual([
+  expect(offered("payments", { dataModel, questions: "twoTabs: b" }, "orderID")).toEqual([
     "orderID=basket",
     "orderID=elsewhere",
     "orderID=none",
@@ -25,7 +25,10 @@ test("a rule's capacity is the size of its bucket, its quota may be, and its rou
   const on = (column: string): string[] =>
     offered(
       "rate-limiter",
-      { dataModel: `rules(rule_id pk, plan, route, ${column}, window_seconds)` },
+      {
+        dataModel: `rules(rule_id pk, plan, route, ${column}, window_seconds)`,
+        questions: "burst: c",
+      },
       "burst",
     );
   expect([on("capacity"), on("quota")]).toEqual([

@@ -1,8 +1,8 @@
 import { describe, expect, test } from "vitest";
 import { type Changes, gradeChanged } from "../../../fixtures/design-sheet.ts";
 
-function rulesOn(slug: string, changes: Changes, edition = 3): string[] {
-  const { checks, isComputed } = gradeChanged(slug, changes, { edition }).design!;
+function rulesOn(slug: string, changes: Changes): string[] {
+  const { checks, isComputed } = gradeChanged(slug, changes).design!;
   expect(isComputed).toBe(true);
   return checks.find(({ id }) => id === "rangeReads")?.faults.map(({ rule }) => rule) ?? [];
 }
@@ -19,19 +19,19 @@ describe("a read by due time", () => {
     ["timers(time_bucket partition key, job_id sort key)", []],
     ["timers(shard pk, fire_time pk, job_id pk)", []],
     ["timers(job_id pk, due_at)\nagenda(minute pk, job_id pk)", []],
-    ["timers(job_id pk, due_at)", ["ask-range-read"]],
-    ["timers(job_id pk, due_at pk)", ["ask-range-read"]],
-    ["timers(job_id pk, due_at, created_at index, status index)", ["ask-range-read"]],
+    ["timers(job_id pk, due_at)", ["range-read-scans"]],
+    ["timers(job_id pk, due_at pk)", ["range-read-scans"]],
+    ["timers(job_id pk, due_at, created_at index, status index)", ["range-read-scans"]],
     [`timers(job_id pk, due_at)\n${PICKED} by scanning every row.`, ["range-read-scans"]],
     [`timers(job_id pk, due_at)\n${PICKED} through its key (job_id).`, ["range-read-scans"]],
     [`timers(job_id pk, wake index)\n${PICKED} through its index (wake).`, []],
-    [`timers(job_id pk)\n${PICKED} through a key that is not written yet.`, ["ask-unwritten-key"]],
+    [`timers(job_id pk)\n${PICKED} through a key that is not written yet.`, ["range-read-scans"]],
   ])("in %j gets %j", (timers, rules) => {
     expect(rulesOn("job-scheduler", withTimers(timers))).toEqual(rules);
   });
 
   test.each([
-    ["10m", "due_at", ["ask-range-read"], false],
+    ["10m", "due_at", ["range-read-scans"], false],
     ["1h", "due_at", [], true],
     ["1h", "due_at index", [], false],
   ])("every %s with %j gets %j, and is left unchecked: %j", (period, column, rules, isListed) => {
@@ -42,12 +42,8 @@ describe("a read by due time", () => {
       },
     };
     expect(rulesOn("job-scheduler", changes)).toEqual(rules);
-    const { notChecked } = gradeChanged("job-scheduler", changes, { edition: 3 }).design!;
+    const { notChecked } = gradeChanged("job-scheduler", changes).design!;
     expect(notChecked.some(({ rule }) => rule === "batch-scan-not-checked")).toBe(isListed);
-  });
-
-  test("is not judged in the second edition", () => {
-    expect(rulesOn("job-scheduler", withTimers("timers(job_id pk, due_at)"), 2)).toEqual([]);
   });
 
   test("is judged in a frequent job, but not in a nightly one", () => {
@@ -80,9 +76,9 @@ describe("a read by place", () => {
     [", h3, index (category, h3))", []],
     [")\nCREATE INDEX ON businesses USING GIST (ll_to_earth(lat, lng));", []],
     [")\ncells(s2_cell pk, business_id pk)", []],
-    [", geohash)", ["ask-range-read"]],
-    [", index (lat, lng))", ["ask-range-read"]],
-    [")\ncells(business_id pk, s2_cell pk)", ["ask-range-read"]],
+    [", geohash)", ["range-read-scans"]],
+    [", index (lat, lng))", ["range-read-scans"]],
+    [")\ncells(business_id pk, s2_cell pk)", ["range-read-scans"]],
   ])("with %j gets %j", (rest, rules) => {
     const changes = {
       dataModel: `businesses(id pk, lat, lng, category${rest}`,
@@ -104,7 +100,6 @@ describe("a read by place", () => {
   ])("needs more than a cell as its primary key: %j gets %j", (dataModel, rules) => {
     const changes = { dataModel, requests: searchAt("Business DB") };
     expect(rulesOn("proximity-service", changes)).toEqual(rules);
-    expect(rulesOn("proximity-service", changes, 2)).toEqual([]);
   });
 
   test.each([

@@ -1,3 +1,4 @@
+import { THRESHOLDS } from "../../task/thresholds.ts";
 import type { Blueprint } from "../../calculate/blueprint.ts";
 import { spreadOf } from "../../calculate/shard-key.ts";
 import type { BoundModel, Placement } from "../../design/bound-model.ts";
@@ -12,7 +13,7 @@ import type { Diagnostic } from "../../text/diagnostic.ts";
 import { inEveryFrontEnd, type Message } from "../../text/message.ts";
 import { isPlural } from "../../text/names.ts";
 import { askWith } from "../ask.ts";
-import { type Check, countsIn, type Finding, gate } from "../check.ts";
+import { type Check, type Finding, gate } from "../check.ts";
 import { defineMessage, type Rule, type Submission } from "../rule.ts";
 import { askForKey, ownKeyChoices, unkeyedChoices } from "./key-choices.ts";
 import { isDatabase } from "./keyed-reads.ts";
@@ -90,7 +91,6 @@ const MESSAGES = {
 export const RANGE_READS_RULE: Rule<typeof MESSAGES> = {
   title: "An index serves each read by due time or by place",
   topic: "schema",
-  since: 3,
   stage: "sheet",
   check: checkRangeReads,
   takesOnTrust: batchScans,
@@ -133,13 +133,11 @@ function scanFinding(blueprint: Blueprint, range: RangeStep): Finding | undefine
   const search = { finds, box: step.to.name, table: main.table.name };
   const params = { ...search, entity: main.entity.id, rows: rowsOf(blueprint, step), by };
   const scan = gate({ rule: "range-read-scans", params }, step);
-  const certainScan = { ...scan, since: 4 };
   const tables = [
     ...new Set([...placements.map((it) => it.table), ...pointingTo(model, placements, by)]),
   ];
-  const isStrict = request !== JOB && countsIn(blueprint.edition, certainScan);
-  if (!isDatabase(step))
-    return isStrict && lacksCell(blueprint, range, tables) ? certainScan : undefined;
+  const isStrict = request !== JOB;
+  if (!isDatabase(step)) return isStrict && lacksCell(blueprint, range, tables) ? scan : undefined;
   if (isIndexedByBox(blueprint, range) || tables.some((table) => hasRangeKey(model, table, by)))
     return by === "place" ? oneRowPerCell(blueprint, main, tables) : undefined;
   // Fail without asking only if this is the request's first read. An earlier read, such as of
@@ -150,7 +148,7 @@ function scanFinding(blueprint: Blueprint, range: RangeStep): Finding | undefine
     firstRead === step &&
     tables.every((table) => lacksRangeKey(placements, table, by))
   )
-    return certainScan;
+    return scan;
 
   const answer = model.reads.findLast(
     (it) => it.request === request && tables.some(({ name }) => name === it.table),
@@ -282,8 +280,7 @@ function scatterFinding(
   const hasFlawlessKey = Object.values(blueprint.data(step.name).shardKeys).some(
     (it) => it.hotShare === 0 && it.scatters.length === 0,
   );
-  const isScattered =
-    spread.scatters.includes(request) && shards > blueprint.edition.thresholds.scatteredShards;
+  const isScattered = spread.scatters.includes(request) && shards > THRESHOLDS.scatteredShards;
   if (!isScattered || hasFlawlessKey) return undefined;
   const params = { finds, box, key: spread.key, shards };
   return { ...gate({ rule: "area-on-all-shards", params }, step), line: step.to.line };

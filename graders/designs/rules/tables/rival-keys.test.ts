@@ -8,10 +8,9 @@ interface Variation {
   readonly refundKeys?: string;
   readonly lastLine?: string;
   readonly edits?: [string, string][];
-  readonly edition?: number;
 }
 
-const RIVAL = "ask-what-refuses-rival";
+const UNHANDLED = "scenario-not-handled";
 const RETRY_KEY = "unique(order_id, idem_key)";
 const PAY = "write payments [key=caller, state=pending]";
 const REFUND = "write payments [guard=lock] + read refunds + write refunds [key=caller";
@@ -25,9 +24,8 @@ function outcome({
   refundKeys = "unique(idem_key)",
   lastLine = "",
   edits = [],
-  edition = 3,
-}: Variation): { gates: string[]; trustsTabs: boolean; unchecked: string[] } {
-  const { subject, sheet } = editedSheet("payments", { edits }, edition);
+}: Variation): { gates: string[]; unchecked: string[] } {
+  const { subject, sheet } = editedSheet("payments", { edits });
   const tables = [
     "## Data model\n```",
     `payments(id uuid pk, order_id, idem_key, amount_cents, currency, state, index(state), ${paymentKeys})`,
@@ -36,35 +34,30 @@ function outcome({
     lastLine,
     "```",
   ];
-  const changed = withChanges(sheet, tables.join("\n"), subject.format);
+  const changed = withChanges(sheet, tables.join("\n"));
   const { checks, notChecked } = gradeWorksheet(subject.system, changed, {
-    hints: false,
     threshold: 60,
-    edition,
   }).design!;
   const gates = checks.flatMap(({ faults }) => faults).filter(({ isGate }) => isGate);
   return {
     gates: gates.map(({ rule }) => rule),
-    trustsTabs: checks.some((it) => it.id === "question.twoTabs" && it.untested === "believed"),
     unchecked: notChecked.map(({ rule }) => rule),
   };
 }
 
 describe("one payment for each order", () => {
   test.each([
-    [RETRY_KEY, "", [RIVAL], false],
-    ["unique(idem_key), unique(order_id, id)", "", [RIVAL], false],
-    [RETRY_KEY, ", twoTabsStep=none", ["answer-lacks-support"], false],
-    [RETRY_KEY, ", twoTabsStep=unseen", [], true],
-    [RETRY_KEY, ", orderID=elsewhere", [], true],
-    [`${RETRY_KEY}, unique(order_id) where state <> 'failed'`, ", twoTabsStep=none", [], false],
-    [`${RETRY_KEY}, tenant_id, unique(tenant_id, order_id)`, "", [], false],
-    [`${RETRY_KEY}, is_open, unique(order_id, is_open)`, "", [], true],
-    [`${RETRY_KEY}, open_order unique`, ", orderID=open_order", [], true],
-  ])("with %s%s gets %j", (paymentKeys, answer, gates, trustsTabs) => {
+    [RETRY_KEY, "", [UNHANDLED]],
+    ["unique(idem_key), unique(order_id, id)", "", [UNHANDLED]],
+    [RETRY_KEY, ", twoTabsStep=unseen", [UNHANDLED]],
+    [RETRY_KEY, ", orderID=elsewhere", [UNHANDLED]],
+    [`${RETRY_KEY}, unique(order_id) where state <> 'failed'`, ", twoTabsStep=none", []],
+    [`${RETRY_KEY}, tenant_id, unique(tenant_id, order_id)`, "", []],
+    [`${RETRY_KEY}, is_open, unique(order_id, is_open)`, "", []],
+    [`${RETRY_KEY}, open_order unique`, ", orderID=open_order", []],
+  ])("with %s%s gets %j", (paymentKeys, answer, gates) => {
     expect(outcome({ paymentKeys, edits: [[PAY, PAY.replace("]", `${answer}]`)]] })).toMatchObject({
       gates,
-      trustsTabs,
     });
   });
 
@@ -73,7 +66,6 @@ describe("one payment for each order", () => {
       "CREATE UNIQUE INDEX one_open ON payments (order_id) WHERE state IN ('pending', 'paid');";
     expect(outcome({ paymentKeys: RETRY_KEY, lastLine })).toMatchObject({
       gates: [],
-      trustsTabs: false,
     });
   });
 
@@ -82,16 +74,14 @@ describe("one payment for each order", () => {
       ["|        |        | orderID ", "| 8 | 3 | paymentID "],
       [PAY, "write payments [state=pending] + write outbox [key=caller]"],
     ];
-    const { gates, trustsTabs } = outcome({ edits });
+    const { gates } = outcome({ edits });
     expect(gates).toContain("ask-shard-of-duplicate");
-    expect(trustsTabs).toBe(true);
   });
 });
 
 test.each([
-  ["unique(idem_key)", "transaction", "", [RIVAL]],
-  ["unique(idem_key)", "transaction", "refundFix1=none, ", ["known-flaw"]],
-  ["unique(idem_key)", "transaction", "refundFix1=unseen, ", []],
+  ["unique(idem_key)", "transaction", "", ["known-flaw"]],
+  ["unique(idem_key)", "transaction", "refundFix1=unseen, ", ["known-flaw"]],
   ["unique(idem_key)", "state", "", []],
   ["unique(idem_key), seq, unique(payment_id, seq)", "transaction", "refundFix1=none, ", []],
 ])("refunds with %s, beside guard=%s, %sget %j", (refundKeys, guard, answer, expected) => {

@@ -4,8 +4,6 @@ import type { Placement, Roles } from "../../design/bound-model.ts";
 import type { Step } from "../../design/design.ts";
 import type { WrittenColumn, WrittenEntity } from "../../design/written-entity.ts";
 import { distinctRoles } from "../../sheet/tables/match-columns.ts";
-import { ACCEPTS_UNSUPPORTED_ANSWERS } from "../../task/editions/behavior-changes.ts";
-import { isInForce } from "../../task/editions/editions.ts";
 import { isSameName, normalizeName } from "../../text/names.ts";
 import { hasOtherRole } from "./column-roles.ts";
 import { sideTables } from "./missing-data.ts";
@@ -34,8 +32,7 @@ export function isDescriptive({ name }: Pick<WrittenColumn, "name">): boolean {
  * Returns a table's column roles, without those that the column names contradict. For example,
  * "`price` holds the status" is dropped if the table has an unused `status` column.
  */
-function credibleRoles({ edition }: Blueprint, { entity, table, roles }: Placement): Roles {
-  if (isInForce(ACCEPTS_UNSUPPORTED_ANSWERS, edition)) return roles;
+function credibleRoles({ entity, table, roles }: Placement): Roles {
   const unused = table.columns.filter((it) => ![...roles.values()].includes(it));
   const credible = [...roles].filter(
     ([role, { name }]) =>
@@ -64,7 +61,7 @@ export function stepTableOf(blueprint: Blueprint, { name, ownName }: Step): Step
   const table = namesake ?? main?.table;
   if (table === undefined || table.columns.length === 0) return undefined;
   const placement = all.find((it) => it.table === table && !it.isEmbedded);
-  const roles: Roles = placement === undefined ? new Map() : credibleRoles(blueprint, placement);
+  const roles: Roles = placement === undefined ? new Map() : credibleRoles(placement);
   const known = [...roles.values()];
   return {
     table,

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import { gradeChanged } from "../../../fixtures/design-sheet.ts";
-import type { GradeOptions } from "../../review/points/grade-sheet.ts";
+import type { GradeOptions } from "../../review/points/grade-options.ts";
 
 function rulesOn(slug: string, dataModel: string, options: Partial<GradeOptions> = {}): string[] {
   const { checks } = gradeChanged(slug, { dataModel }, options).design!;
@@ -10,10 +10,9 @@ function rulesOn(slug: string, dataModel: string, options: Partial<GradeOptions>
 const payments = (column: string): string => `payments(id pk, amount bigint, status, ${column})`;
 
 test.each(["operating_fee float", "grand_total double", "saved_card_cvv", "card_number text"])(
-  "%s is asked about, from the third edition on",
+  "%s is asked about",
   (column) => {
     expect(rulesOn("payments", payments(column))).toEqual(["ask-column-content"]);
-    expect(rulesOn("payments", payments(column), { edition: 2 })).toEqual([]);
   },
 );
 

@@ -12,8 +12,6 @@ import { placeOf, settle, type SuspectColumn } from "./column-questions.ts";
 import { smallId } from "./id-range.ts";
 import { floatMoney, isFloat, moneyColumns } from "./unfit-types.ts";
 import { columnsOf, type TableColumn, uniqueKeys } from "./unique-keys.ts";
-import { CHECKS_MACHINE_KEYS } from "../../task/editions/behavior-changes.ts";
-import { isInForce } from "../../task/editions/editions.ts";
 
 const MACHINE_WORDS = wordList(`
   gateway server node instance machine pod worker device browser`);
@@ -48,7 +46,6 @@ const MESSAGES = {
 export const SUSPECT_COLUMNS_RULE: Rule<typeof MESSAGES> = {
   title: "Columns keep money exact, secrets safe and usernames unique",
   topic: "schema",
-  since: 3,
   stage: "sheet",
   check: checkColumns,
   messages: MESSAGES,
@@ -96,7 +93,7 @@ function checkColumns({ calculation: { blueprint } }: Submission): Check[] {
     }
   }
   const faults = suspects.flatMap((it) => settle(model, it));
-  if (isInForce(CHECKS_MACHINE_KEYS, blueprint.edition)) faults.push(...machineKeys(blueprint));
+  faults.push(...machineKeys(blueprint));
   const label = "What the columns hold";
   return faults.length === 0
     ? []

@@ -72,10 +72,9 @@ test.each([
   expect([on("open"), on(unfit), on(fit)]).toEqual([["ask-column-content"], [rule], []]);
 });
 
-test("a type that the second edition did not know fails only in the third", () => {
+test("a 16-bit ID is too small", () => {
   const model = "tweets(id int16 pk, author_id index, text)";
-  expect(rulesOn("twitter", model, 2)).not.toContain("id-too-small");
-  expect(rulesOn("twitter", model, 3)).toContain("id-too-small");
+  expect(rulesOn("twitter", model)).toContain("id-too-small");
 });
 
 test("a column is missing only if kata is sure of the others, and it says how it has read them", () => {
@@ -156,11 +155,11 @@ test("the idempotency key's column is not asked for before its table is known", 
 
 test("a unique column that only resembles an idempotency key is asked about, once for its table", () => {
   const dataModel = "notifications(id pk, user_id, status, client_user_id unique)";
-  const asked = (edition: number): unknown[] =>
-    gradeChanged("notification-service", { dataModel }, { edition }).design!.questions.filter(
-      ({ choices }) => choices.some(({ answer }) => answer === "column=client_user_id"),
+  const asked = (): unknown[] =>
+    gradeChanged("notification-service", { dataModel }).design!.questions.filter(({ choices }) =>
+      choices.some(({ answer }) => answer === "column=client_user_id"),
     );
-  expect([asked(2).length, asked(3).length]).toEqual([1, 1]);
+  expect(asked()).toHaveLength(1);
 });
 
 test.each(["fee_percent", "total_weight", "total_duration"])("%s is no money", (name) => {

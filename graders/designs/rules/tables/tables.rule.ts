@@ -32,7 +32,6 @@ const MESSAGES = {
 export const TABLES_RULE: Rule<typeof MESSAGES> = {
   title: "The tables hold what the requests need",
   topic: "schema",
-  since: 2,
   stage: "sheet",
   check: checkTables,
   takesOnTrust: uncheckedTables,

@@ -36,7 +36,6 @@ test("a table with the same columns under the reverse key holds the same data", 
 });
 
 test.each([
-  ["twitter", `${TWEETS}\nfollows(follower_id pk, followee_id pk)`, "another way", "lookup"],
   ["twitter", `${TWEETS}\ngraph_blobs(shard pk, bytes)`, "other than a table", "data"],
   [
     "url-shortener",
@@ -50,7 +49,7 @@ test.each([
   const answered = `${model}\n${addedLines(slug, model).find((it) => it.includes(words))}`;
   expect(rulesOn(slug, answered)).toEqual([]);
   expect(notChecked(slug, answered)).toContain(`${kind}-not-checked`);
-  expect(gradeChanged(slug, { dataModel: answered }, { edition: 3 }).dataModel.points).toBe(10);
+  expect(gradeChanged(slug, { dataModel: answered }).dataModel.points).toBe(10);
 });
 
 describe("data without a table", () => {

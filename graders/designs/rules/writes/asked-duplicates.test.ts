@@ -7,8 +7,8 @@ const QUEUED = "API->>Kafka: send\nKafka-)Worker: deliver [ack=after]";
 const ROWS = "Worker->>DB: write rows";
 const INDEX = "Worker->>Search: write index";
 
-function crashRules(steps: readonly string[], edition = 5): string[] {
-  const verdict = judgeToy({ putTask, put: [QUEUED, ...steps].join("\n"), edition });
+function crashRules(steps: readonly string[]): string[] {
+  const verdict = judgeToy({ putTask, put: [QUEUED, ...steps].join("\n") });
   return findingsIn(verdict, "crash").map(({ rule }) => rule);
 }
 
@@ -19,7 +19,6 @@ test.for(["key=caller", "guard=state", "mode=insert"])(
     expect(rulesWith("")).toEqual(["ask-duplicate-stops"]);
     expect(rulesWith(", onConflict=stop")).toEqual(["dual-write"]);
     expect(rulesWith(", onConflict=continue")).toEqual([]);
-    expect(crashRules([`${ROWS} [${attribute}]`, INDEX], 4)).toEqual([]);
   },
 );
 

@@ -148,12 +148,8 @@ test.for([
   expect(findings.includes("attribute-without-column")).toBe(isMissing);
 });
 
-test("the third edition does not require it", () => {
-  expect(writeFindings("online-judge", [ADDS], 3)).toEqual([]);
-});
-
 test("the only fitting column is listed", () => {
-  expect(gradeEdited("uber", { edits: [] }, { edition: 4 }).design!.notChecked).toContainEqual(
+  expect(gradeEdited("uber", { edits: [] }).design!.notChecked).toContainEqual(
     expect.objectContaining({
       rule: "attribute-column-assumed",
       params: { attribute: "guard=state", data: "assignments", column: "status" },

@@ -8,7 +8,7 @@ import { hasFact } from "../../task/products.ts";
 import { type Diagnostic, diagnosticOf } from "../../text/diagnostic.ts";
 import { purposeOf } from "../../text/field-purpose.ts";
 import { normalizeName } from "../../text/names.ts";
-import { countsIn, distinct, type Finding, gate, since } from "../check.ts";
+import { distinct, type Finding, gate } from "../check.ts";
 import { isGuarded } from "../steps/guards.ts";
 import { isDatabase } from "../tables/keyed-reads.ts";
 import { CLAIMANT, rivalQuestion } from "../tables/rival-keys.ts";
@@ -64,7 +64,7 @@ function readingsOf(blueprint: Blueprint, name: Name): Finding[] {
       if (reading !== undefined) readings.push(gate(reading, step));
     }
   }
-  return since(4, distinct(readings)).filter((it) => countsIn(blueprint.edition, it));
+  return distinct(readings);
 }
 
 /** Whether a step's attribute needs a column. It does not if the row's existence, another write or the product suffices. */

@@ -56,7 +56,7 @@ test("the ID of a hold can be picked as the key of its only booking", () => {
 test("in a task without essentials, an input that is named like the unique column is the key", () => {
   const system = loadSystem(PACKAGE_ROOT, "fraud-detection");
   const operations = system.operations.map((it) => ({ ...it, essentials: undefined }));
-  const { text } = readRecord("0.6.0", "fraud-detection").find(
+  const { text } = readRecord("fraud-detection").find(
     ({ name }) => name === "right/nightly-profiles.md",
   )!;
   expect(text).toContain("key=caller, column=paymentID");
@@ -64,17 +64,13 @@ test("in a task without essentials, an input that is named like the unique colum
 });
 
 test.for([
-  ["bookingID, intent", "intent", 4, ["ask-value-in-retry?"]],
-  ["bookingID, intent", "intent", 3, []],
-  ["guestID, intent", "intent", 4, []],
-  ["bookingID", "bookingID", 4, []],
-] as const)(
-  "unique (%s), with the key in %s, in edition %i",
-  ([key, column, edition, expected]) => {
-    const edits: [string, string][] = [
-      ["idempotencyKey unique", `intent, unique (hotelID, ${key})`],
-      ["bookings [key=caller", `bookings [key=caller, column=${column}`],
-    ];
-    expect(blockingFindings("hotel-booking", edits, edition)).toEqual(expected);
-  },
-);
+  ["bookingID, intent", "intent", ["ask-value-in-retry?"]],
+  ["guestID, intent", "intent", []],
+  ["bookingID", "bookingID", []],
+] as const)("unique (%s), with the key in %s", ([key, column, expected]) => {
+  const edits: [string, string][] = [
+    ["idempotencyKey unique", `intent, unique (hotelID, ${key})`],
+    ["bookings [key=caller", `bookings [key=caller, column=${column}`],
+  ];
+  expect(blockingFindings("hotel-booking", edits)).toEqual(expected);
+});

@@ -76,7 +76,6 @@ const MESSAGES = {
 export const CLAIM_TTLS_RULE: Rule<typeof MESSAGES> = {
   title: "A lease expires neither too early nor too late",
   topic: "crash",
-  since: 4,
   statement: `A lock or hold with a TTL must last for as long as it is needed, and any hold must end soon after. An idempotency key must last at least ${RETRY_WINDOW_MINUTES} minutes.`,
   stage: "request",
   needsAllRequests: true,

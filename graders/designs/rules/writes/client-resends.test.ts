@@ -10,7 +10,7 @@ test.for([
   const post = `sequenceDiagram
     Client->>Gateway: post [${stated}]
     Gateway->>Tweet service: post
-    Tweet service->>Tweets DB: write tweets [id=snowflake, key=caller]
+    Tweet service->>Tweets DB: write tweets [id=snowflake, key=caller, onConflict=continue]
     Tweet service->>Kafka: send
     Tweet service-->>Client: 201
     Kafka-)Fan-out: deliver [ack=after]
@@ -19,6 +19,6 @@ test.for([
     Kafka-)Indexer: deliver [ack=after]
     Indexer->>Search index: write index`;
   const changes = { boxes: `policy: ${policy}`, requests: { post } };
-  const { design } = gradeChanged("twitter", changes, { edition: 4, skipsIncidents: true });
+  const { design } = gradeChanged("twitter", changes, { skipsIncidents: true });
   expect(findingsAt(design!, "crash").map(({ rule }) => rule)).toEqual(rules);
 });

@@ -30,7 +30,7 @@ function survivesRetry({
     },
     jobs: "",
   };
-  const { checks } = gradeChanged("payments", changes, { edition: 4 }).design!;
+  const { checks } = gradeChanged("payments", changes).design!;
   return checks.find(({ id }) => id === "retry")!.faults.length === 0;
 }
 

@@ -1,9 +1,7 @@
-import type { Blueprint, Route } from "../../calculate/blueprint.ts";
+import type { Route } from "../../calculate/blueprint.ts";
 import { type Step, isOneMessage } from "../../design/design.ts";
 import { commitTogether, goesOn } from "../../design/retry-keys.ts";
 import { changes, isConstant } from "../../design/own-values.ts";
-import { STATUS_CHANGE_GUARDS_TRANSACTION } from "../../task/editions/behavior-changes.ts";
-import { isInForce } from "../../task/editions/editions.ts";
 import { nameWords } from "../../text/names.ts";
 import { STATUS } from "./column-words.ts";
 
@@ -13,7 +11,7 @@ export const WEAK_KEYS = ["none", "fresh", "lookup"] as const;
  * Whether a write is deduplicated by its transaction, which also conditionally marks an earlier row as done
  * and so can succeed only once. False if a retry would create that earlier row again.
  */
-export function closesRow({ edition }: Blueprint, { task, steps }: Route, step: Step): boolean {
+export function closesRow({ task, steps }: Route, step: Step): boolean {
   if (step.attributes.key !== undefined) return false;
   const writes = steps.filter(({ verb, branch }) => verb === "write" && branch !== "rare");
   return writes.some((closing) => {
@@ -22,7 +20,6 @@ export function closesRow({ edition }: Blueprint, { task, steps }: Route, step: 
     if (guard !== "state" || opening === undefined || goesOn(closing)) return false;
     if (WEAK_KEYS.some((key) => key === opening.attributes.key)) return false;
     if (state === "done" && isOneMessage(closing, step)) return true;
-    if (!isInForce(STATUS_CHANGE_GUARDS_TRANSACTION, edition)) return false;
     const testsStatus = nameWords(column ?? "status").some((word) => STATUS.test(word));
     const endsCondition = closing.condition?.some((it) => isConstant(it) && changes(closing, it));
     const changesStatus =

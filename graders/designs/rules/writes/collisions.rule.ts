@@ -3,7 +3,7 @@ import { isDurableWrite } from "../../design/design.ts";
 import { followsCheck } from "../../design/follows-check.ts";
 import { CHANGE_ANSWER, type Message } from "../../text/message.ts";
 import { ask, type AtStep, placeOf, questionAt } from "../ask.ts";
-import { type Finding, gate, since } from "../check.ts";
+import { type Finding, gate } from "../check.ts";
 import { defineMessage, type Rule } from "../rule.ts";
 
 const MESSAGES = {
@@ -41,7 +41,6 @@ const REFUSING_GUARDS = ["state", "unique", "version", "atomic", "lock"];
 export const COLLISIONS_RULE: Rule<typeof MESSAGES> = {
   title: "New rows get distinct IDs",
   topic: "ids",
-  since: 1,
   stage: "request",
   find: collisions,
   messages: MESSAGES,
@@ -62,7 +61,7 @@ function collisions(_: Blueprint, { task, steps }: Route): Finding[] {
     const collision = gate({ rule: "id-collision", params: { data: step.name }, ...note }, step);
     // A later write of the same data may only repeat the row that the request has created.
     const isFirst = step === writes.find(({ name }) => name === step.name);
-    if (step.branch === "rare") return isFirst && mode === "overwrite" ? since(4, [collision]) : [];
+    if (step.branch === "rare") return isFirst && mode === "overwrite" ? [collision] : [];
     if (mode === undefined)
       return ask(step, "mode", "overwrite insert", {
         rule: "ask-taken-id",

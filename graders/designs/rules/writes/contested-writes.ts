@@ -50,7 +50,7 @@ function isContestedWrite(blueprint: Blueprint, route: Route, step: Step): boole
     step.branch !== "rare" &&
     route.task?.contested.includes(step.name) === true &&
     !isLocal(step) &&
-    !onlyFillsCache(blueprint, route, step)
+    !onlyFillsCache(route, step)
   );
 }
 

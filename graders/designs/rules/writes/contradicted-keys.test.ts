@@ -6,7 +6,7 @@ import type { DesignVerdict } from "../../review/verdict/design-verdict.ts";
 const COLUMNS = "chatID pk, messageID pk, senderID, content";
 const NAMED = "write messages with idempotency key client_msg_id [column=messageID]";
 
-function judgeMessage(step: string, columns: string, edition: number): DesignVerdict {
+function judgeMessage(step: string, columns: string): DesignVerdict {
   const edits: [string, string][] = [
     [
       "write dedupKeys [key=caller] + write messages [id=counter, mode=insert, onConflict=continue]",
@@ -16,16 +16,15 @@ function judgeMessage(step: string, columns: string, edition: number): DesignVer
     ["dedupKeys(chatID pk, clientMessageID pk, seq)", "blocks(userID pk)"],
     ["{chatID, clientMessageId, type, content}", "{chatID, client_msg_id, content}"],
   ];
-  return gradeEdited("whatsapp", { edits }, { edition, skipsIncidents: true }).design!;
+  return gradeEdited("whatsapp", { edits }, { skipsIncidents: true }).design!;
 }
 
 test.each([
   [NAMED, `${COLUMNS}, client_msg_id`, "no-column"],
   ["write messages [key=same, id=snowflake]", `${COLUMNS}, client_msg_id`, "fresh"],
   ["write messages [key=row, id=counter]", COLUMNS, "fresh"],
-] as const)("%j into (%s) fails from the fifth edition on", (step, columns, cause) => {
-  expect(findingsIn(judgeMessage(step, columns, 4), "retry")).toEqual([]);
-  expect(findingsIn(judgeMessage(step, columns, 5), "retry")).toMatchObject([
+] as const)("%j into (%s) fails", (step, columns, cause) => {
+  expect(findingsIn(judgeMessage(step, columns), "retry")).toMatchObject([
     fails("written-twice", { cause }),
   ]);
 });
@@ -36,10 +35,10 @@ test.each([
   ["write messages [key=same, id=snowflake]", `${COLUMNS}, client_msg_id unique`],
   ["write messages [key=same, id=uuid]", COLUMNS],
 ])("%j into (%s) stops a retry", (step, columns) => {
-  expect(findingsIn(judgeMessage(step, columns, 5), "retry")).toEqual([]);
+  expect(findingsIn(judgeMessage(step, columns), "retry")).toEqual([]);
 });
 
-function judgeViews(step: string, edition: number): DesignVerdict {
+function judgeViews(step: string): DesignVerdict {
   const view = `Playback->>Balancer: view
     Balancer->>Views API: view
     Views API->>View log: send [route=by:videoID, ack=stored]
@@ -49,20 +48,19 @@ function judgeViews(step: string, edition: number): DesignVerdict {
     boxes: "| Tallies | cache | | | | videoID |\n| Views API | service |",
     requests: { view },
   };
-  return gradeChanged("top-k", changes, { edition, skipsIncidents: true }).design!;
+  return gradeChanged("top-k", changes, { skipsIncidents: true }).design!;
 }
 
 test.each([
-  ["increment counts [key=same]", 4, false],
-  ["increment counts [key=same]", 5, true],
-  ["write counts [key=same, mode=overwrite]", 5, false],
-])("%j in a cache, in edition %i, counts twice: %s", (step, edition, countsTwice) => {
-  const findings = findingsIn(judgeViews(step, edition), "request.view");
+  ["increment counts [key=same]", true],
+  ["write counts [key=same, mode=overwrite]", false],
+])("%j in a cache, counts twice: %s", (step, countsTwice) => {
+  const findings = findingsIn(judgeViews(step), "request.view");
   expect(findings.some(({ rule }) => rule === "known-flaw")).toBe(countsTwice);
 });
 
 test("an increment is not offered the answer that it sets the same value", () => {
-  const { questions } = judgeViews("increment counts", 4);
+  const { questions } = judgeViews("increment counts");
   const answers = questions.flatMap(({ choices }) => choices.map(({ answer }) => answer));
   expect(answers).toContain("key=offset");
   expect(answers).not.toContain("key=same");

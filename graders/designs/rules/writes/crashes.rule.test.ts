@@ -56,7 +56,7 @@ describe("a write that nobody waits for", () => {
     ]);
   });
 
-  test.each([1, 2])("in edition %i, an answer waits for no other branch of `par`", (edition) => {
+  test("an answer waits for no other branch of `par`", () => {
     const crashesWith = (steps: string) => {
       const click = `Browser->>Balancer: click
         Balancer->>Click service: click
@@ -67,7 +67,7 @@ describe("a write that nobody waits for", () => {
           Counter->>Counts DB: write counts [key=same, mode=overwrite]
           Counter->>Click archive: write clicks
         end`;
-      const { design } = gradeChanged("ad-click-aggregation", { requests: { click } }, { edition });
+      const { design } = gradeChanged("ad-click-aggregation", { requests: { click } });
       return findingsIn(design!, "crash");
     };
     const send = "Click service->>Click log: send [route=by:impressionID]";
@@ -147,8 +147,11 @@ describe("a second write", () => {
     ],
   ])("a payment that ends at %j, with the job %j", (last, jobs, expected) => {
     const pay = `${PAY}\nPayment service->>${last}`;
-    const verdict = judgeChanged("payments", { requests: { pay }, jobs }, 4);
-    expect(findingsIn(verdict, "crash")).toMatchObject(expected);
+    const verdict = judgeChanged("payments", { requests: { pay }, jobs });
+    const faults = findingsIn(verdict, "crash").filter(
+      ({ rule }) => rule !== "ask-duplicate-stops",
+    );
+    expect(faults).toMatchObject(expected);
   });
 });
 
@@ -221,7 +224,6 @@ describe("the reply", () => {
     [BATCH, EARLY],
   ])("and a batch: %j", (put, expected) => {
     expect(gatesOf({ put })).toMatchObject(expected);
-    expect(gatesOf({ put, edition: 1 })).toMatchObject(expected);
   });
 
   test("waits a whole period for its batch", () => {

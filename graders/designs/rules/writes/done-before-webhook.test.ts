@@ -9,14 +9,14 @@ Kafka-)Ledger worker: deliver [ack=after]
 Ledger worker->>Ledger DB: write ledger [key=row]`;
 const REPLY = "Payment service-->>Checkout: 201";
 
-function crashFindings(outcome: string, steps: string[], edition = 5): string[] {
+function crashFindings(outcome: string, steps: string[]): string[] {
   const pay = `sequenceDiagram
     Checkout->>Gateway: pay
     Gateway->>Payment service: pay
     Payment service->>Payments DB: write payments [key=caller, state=pending]
     Payment service->>Provider: call [key=row, timeout=30s${outcome && `, outcome=${outcome}`}]
     ${steps.join("\n")}`;
-  const verdict = judgeChanged("payments", { requests: { pay } }, edition);
+  const verdict = judgeChanged("payments", { requests: { pay } });
   return findingsAt(verdict, "crash").map(({ rule }) => rule);
 }
 
@@ -30,10 +30,6 @@ test.for([
     expect(crashFindings(outcome, [PAID, REPLY, POSTED, WEBHOOK, PAID])).toEqual(rules);
   },
 );
-
-test("the fourth edition counts the call as the charge", () => {
-  expect(crashFindings("", [PAID, REPLY, POSTED, WEBHOOK, PAID], 4)).toEqual([]);
-});
 
 test.for(["", "webhook"])(
   "a payment may wait for its webhook, with the outcome '%s'",

@@ -5,7 +5,7 @@ const STORE = "Transcoder->>Object storage: write segments";
 const SEND = "Transcoder->>Events: send";
 const DELIVER = "Events-)Indexer: deliver [ack=after]";
 
-function isTooEarly(steps: readonly string[], edition: number): boolean {
+function isTooEarly(steps: readonly string[]): boolean {
   const upload = `sequenceDiagram
     Studio->>Gateway: upload
     Gateway->>Upload service: upload
@@ -19,7 +19,7 @@ function isTooEarly(steps: readonly string[], edition: number): boolean {
     ${steps.join("\n")}
     Indexer->>Catalog DB: write titles [state=done]
     Indexer->>Search index: write index`;
-  const verdict = judgeChanged("netflix", { requests: { upload } }, edition);
+  const verdict = judgeChanged("netflix", { requests: { upload } });
   return findingsAt(verdict, "crash").some(({ rule }) => rule === "done-too-early");
 }
 
@@ -45,9 +45,5 @@ test.for([
     false,
   ],
 ] as const)("the message that marks a title as ready %s", ([, steps, isEarly]) => {
-  expect(isTooEarly(steps, 5)).toBe(isEarly);
-});
-
-test("the fourth edition does not follow a status across a queue", () => {
-  expect(isTooEarly([SEND, STORE, DELIVER], 4)).toBe(false);
+  expect(isTooEarly(steps)).toBe(isEarly);
 });

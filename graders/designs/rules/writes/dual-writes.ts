@@ -102,7 +102,7 @@ export function unlessRepaired(
         !isAlternative(it, effect),
     ) ?? first;
   const reads = repairReads(blueprint, route, first, effect);
-  const searches = reads.filter((it) => !isTooSlowToRecover(blueprint, it));
+  const searches = reads.filter((it) => !isTooSlowToRecover(it));
   const states = searches.map(({ attributes }) => attributes.state);
   const isJournaled = searches.some(
     (it) => it.attributes.state === "pending" && readsOpenJournal(it, route, first, effect),

@@ -8,6 +8,6 @@ test.for([
 ] as const)("rows that are needed for a day, and archived for %s, get %j", ([ttl, rules]) => {
   const task = { dataFlow: { retention: [{ data: "rows", for: "day", why: "rows are lost" }] } };
   const put = `API->>DB: write rows [ttl=1h]\nAPI->>DB: write archive [ttl=${ttl}]`;
-  const toy = { edition: 4, task, put, names: "data: archive holds other" };
+  const toy = { task, put, names: "data: archive holds other" };
   expect(expiredData(...toyRoute(toy, "put")).map(({ rule }) => rule)).toEqual(rules);
 });

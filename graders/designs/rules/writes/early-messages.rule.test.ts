@@ -23,7 +23,6 @@ test.each<ToyCase>([
     { put: `${SEND}\n${WRITE}\n${DELIVER}\nWorker->>DB: write log` },
     [],
   ],
-  ["the first edition", { put: `${SEND}\n${WRITE}\n${INDEX}`, edition: 1 }, []],
 ])("%s", (_, toy, expected) => {
   expect(findingsIn(judgeToy(toy), "request.put")).toMatchObject(expected);
 });
@@ -49,7 +48,6 @@ test("a consumer must not start before the client has uploaded its file", () => 
   const box = "S3 | object";
   const early = `${row}\n${upload}\n${consume}`;
   expect(gatesOf({ box, put: early })).toMatchObject([fails("sent-before-stored", { box: "S3" })]);
-  expect(gatesOf({ box, put: early, edition: 2 })).toEqual([]);
   expect(
     gatesOf({ box, put: `${upload}\nClient->>API: done [spread=dns]\n${row}\n${consume}` }),
   ).toEqual([]);

@@ -10,7 +10,6 @@ test("a webhook is answered only once its event is stored, unless a job reconcil
   const reconcile =
     "sequenceDiagram\nWorker->>DB: read rows [state=pending]\nWorker->>DB: write rows";
   expect(gatesOf({ job: early })).toMatchObject([fails("webhook-answered-too-early")]);
-  expect(gatesOf({ job: early, edition: 2 })).toEqual([]);
   expect(gatesOf({ job: [call, WRITE, reply].join("\n") })).toEqual([]);
   expect(gatesOf({ job: `${early}\n${reconcile}` })).toEqual([]);
 });
@@ -23,7 +22,6 @@ test("a webhook inside a request is answered only once its event is stored", () 
   const [store, reply] = [`${WRITE} [state=done]`, "API-->>Bank: 200"];
   const early = [start, reply, store].join("\n");
   expect(gatesOf({ put: early })).toMatchObject([fails("webhook-answered-too-early")]);
-  expect(gatesOf({ put: early, edition: 2 })).toEqual([]);
   expect(gatesOf({ put: [start, store, reply].join("\n") })).toEqual([]);
   expect(gatesOf({ put: [start, store].join("\n") })).toEqual([]);
 });

@@ -26,7 +26,6 @@ test.each<ToyCase>([
   ["a job ends it", { put: take(), job: SWEEP }, []],
   ["a job only reads it", { put: take(), job: "Worker->>DB: read clicks" }, ASKED],
   ["a timeout ends it", { put: `${take()}\nopt timeout\nAPI->>DB: delete clicks\nend` }, []],
-  ["the second edition", { put: take("freedStep=none"), edition: 2 }, []],
 ])("a holder goes silent, and %s", (_, toy, expected) => {
   expect(gatesOf({ task: { claims: [CLAIM] }, ...toy })).toMatchObject(expected);
 });
@@ -47,12 +46,10 @@ test("the choices are the steps that could end the claim", () => {
     task,
     put: take(),
     get: "API->>DB: read rows + write rows",
-    edition: 3,
   });
   const question = questions.find(({ rule }) => rule === "ask-claim-end");
   expect(question?.choices.map(({ answer }) => answer)).toEqual([
     "freedStep=get.write-rows",
-    "freedStep=unseen",
     "freedStep=none",
   ]);
 });

@@ -3,8 +3,6 @@ import { ancestorsOf, consumerOf, type Step, isBatched, stepNameOf } from "../..
 import { cannotHold, isTime } from "../../sheet/tables/column-kinds.ts";
 import { secondsOf } from "../../task/attributes.ts";
 import type { Claim } from "../../task/design-parts.ts";
-import { COMPARES_ANSWERS_WITH_DESIGN, TIMED_WORK } from "../../task/editions/behavior-changes.ts";
-import { isInForce } from "../../task/editions/editions.ts";
 import type { Diagnostic } from "../../text/diagnostic.ts";
 import type { Message } from "../../text/message.ts";
 import { type AtStep, placeOf, questionAt } from "../ask.ts";
@@ -14,7 +12,7 @@ import { hasOwnData } from "../conditions/unrecognized-steps.ts";
 import { defineMessage, type Rule } from "../rule.ts";
 import { isGuarded } from "../steps/guards.ts";
 import { hasShape, isAction } from "../steps/shapes.ts";
-import { isUnseen, pickedSteps, whichStep } from "../which-step.ts";
+import { pickedSteps, whichStep } from "../which-step.ts";
 import { isDurableTimer, lostTimer } from "./claim-timers.ts";
 import { takesClaim } from "./repeated-takings.ts";
 import { resetAdvice, unresetClaim, type UnresetValue } from "./unreset-values.ts";
@@ -53,12 +51,9 @@ const MESSAGES = {
   }),
 };
 
-const BY_TTL = "A TTL does this, or something else that the worksheet does not show";
-
 export const ENDLESS_CLAIMS_RULE: Rule<typeof MESSAGES> = {
   title: "A request's lease is released",
   topic: "crash",
-  since: 3,
   stage: "request",
   needsAllRequests: true,
   find: endlessClaims,
@@ -83,10 +78,8 @@ function endlessClaims(blueprint: Blueprint, route: Route): Finding[] {
     const { id, ends, why: reason } = claim;
     const endless = { rule: "endless-claim", params: { ends, reason } } as const;
     const ifNone = lostTimer(blueprint, claim, taking) ?? endless;
-    if (isUnseen(blueprint, `${id}Step`)) continue;
     const candidates = possibleEnds(blueprint, claim, taking, route);
     const picked = whichStep(blueprint, candidates, {
-      unseen: candidates.length > 0 ? BY_TTL : undefined,
       attribute: `${id}Step`,
       question: { rule: "ask-claim-end", params: { at: placeOf(taking), ends } },
       ifNone,
@@ -105,9 +98,7 @@ function endlessClaims(blueprint: Blueprint, route: Route): Finding[] {
 }
 
 function unseenEnds(blueprint: Blueprint): Diagnostic[] {
-  const unseen = (blueprint.task.claims ?? []).filter(
-    (claim) => isUnseen(blueprint, `${claim.id}Step`) || isLeftToJob(blueprint, claim),
-  );
+  const unseen = (blueprint.task.claims ?? []).filter((claim) => isLeftToJob(blueprint, claim));
   return unseen.map(({ ends }) => ({ rule: "claim-end-not-checked", params: { ends } }));
 }
 
@@ -116,8 +107,7 @@ function unseenEnds(blueprint: Blueprint): Diagnostic[] {
  * on trust, since no step shows that the job runs at the right moment.
  */
 function isLeftToJob(blueprint: Blueprint, claim: Claim): boolean {
-  if (claim.endsIn === undefined || !isInForce(COMPARES_ANSWERS_WITH_DESIGN, blueprint.edition))
-    return false;
+  if (claim.endsIn === undefined) return false;
   const jobSteps = blueprint.routes.flatMap(({ task, steps }) => (task === undefined ? steps : []));
   const picked = pickedSteps(blueprint, jobSteps, `${claim.id}Step`);
   return picked.length > 0 && unreleasedClaim(blueprint, claim) !== undefined;
@@ -166,7 +156,7 @@ function unreleasedClaim(
 }
 
 /** Whether a write takes a lock in a cache, with a key that never expires. */
-export function isEndlessLock({ edition, routes }: Blueprint, step: Step): boolean {
+export function isEndlessLock({ routes }: Blueprint, step: Step): boolean {
   const isForGood = step.to.kind === "cache" && step.attributes.ttl === "forever";
   // The write is not a lock if a database has already decided the race. Its guard then only
   // keeps the cached copy's updates in order.
@@ -175,7 +165,7 @@ export function isEndlessLock({ edition, routes }: Blueprint, step: Step): boole
     (it) =>
       it.line < step.line && it.name === step.name && isGuarded(it) && it.to.capacity.isDurable,
   );
-  return isForGood && !isMirror && isGuarded(step) && isInForce(TIMED_WORK, edition);
+  return isForGood && !isMirror && isGuarded(step);
 }
 
 /**
@@ -256,8 +246,7 @@ function possibleEnds(blueprint: Blueprint, claim: Claim, taking: Step, own: Rou
   const candidates = mayExpire(blueprint, claim, taking) ? [taking] : [];
   for (const route of blueprint.routes)
     candidates.push(...route.steps.filter((step) => mayEnd(step, route)));
-  if (endsIn === undefined || !isInForce(COMPARES_ANSWERS_WITH_DESIGN, blueprint.edition))
-    return candidates;
+  if (endsIn === undefined) return candidates;
   const takings = blueprint.routes.flatMap((it) => takingsIn(blueprint, claim, it));
   return candidates.filter((step) => !takesClaim(blueprint, step, takings));
 }

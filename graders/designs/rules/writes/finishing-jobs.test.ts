@@ -64,9 +64,8 @@ test("the ID of a row that each attempt creates again recognizes no retry", () =
   const edits: [string, string][] = [
     ["write attempts [key=caller, onConflict=continue]", "write attempts [key=fresh]"],
   ];
-  const retriesIn = (edition: number) =>
-    findingsIn(gradeEdited("twitter", { edits }, { edition }).design!, "retry");
-  expect(retriesIn(3)).toMatchObject([fails("written-twice", { cause: "fresh" })]);
+  const retriesIn = () => findingsIn(gradeEdited("twitter", { edits }).design!, "retry");
+  expect(retriesIn()).toMatchObject([fails("written-twice", { cause: "fresh" })]);
 });
 
 test("a poller that crashes before it marks its row finds the row again", () => {

@@ -7,12 +7,9 @@ import type { Finding } from "../check.ts";
 import { defineMessage } from "../rule.ts";
 import { stepPhrase } from "../steps/reported-step.ts";
 import { isAction } from "../steps/shapes.ts";
-import { isUnseen, whichStep } from "../which-step.ts";
+import { whichStep } from "../which-step.ts";
 import { isSentElsewhere, isTooSlowToRecover } from "../../calculate/repair-steps.ts";
-import { replayableDelivery } from "./replayed-logs.ts";
 import type { LostStep } from "./unawaited-writes.ts";
-import { ACCEPTS_UNSUPPORTED_ANSWERS } from "../../task/editions/behavior-changes.ts";
-import { isInForce } from "../../task/editions/editions.ts";
 
 export const FINISHING_JOB_MESSAGES = {
   "ask-finishing-job": defineMessage({
@@ -47,8 +44,6 @@ export function unlessFinished(blueprint: Blueprint, route: Route, finding: Find
   const lost = lostStepOf(finding);
   const at = route.steps.find(({ line }) => line === finding.line);
   if (lost === undefined || at === undefined) return [finding];
-  const replay = possibleReplay(route, finding);
-  if (replay !== undefined && isUnseen(blueprint, attributeFor(lost))) return [];
   const { note } = finding;
   const ruledOut = note?.rule === "repair-job-misses-rows" ? note.params.line : undefined;
   const polls = possiblePolls(blueprint, route, lost.step).filter(
@@ -58,7 +53,6 @@ export function unlessFinished(blueprint: Blueprint, route: Route, finding: Find
     attribute: attributeFor(lost),
     question: { rule: "ask-finishing-job", params: lost },
     ifNone: diagnosticOf(finding),
-    unseen: replay && `${replay.box} catches up from a replay of ${replay.log}, which is not drawn`,
     at,
   });
   if (!Array.isArray(picked)) return [picked];
@@ -69,24 +63,7 @@ export function unlessFinished(blueprint: Blueprint, route: Route, finding: Find
 export function uncheckedJob(blueprint: Blueprint, route: Route, finding: Finding): Diagnostic[] {
   const lost = lostStepOf(finding);
   if (lost === undefined || unlessFinished(blueprint, route, finding).length > 0) return [];
-  const replay = possibleReplay(route, finding);
-  if (replay !== undefined && isUnseen(blueprint, attributeFor(lost)))
-    return [{ rule: "replay-not-checked", params: replay }];
   return [{ rule: "finishing-job-not-checked", params: lost }];
-}
-
-/** The log that a box could replay to recover messages lost on a pub/sub bus. */
-function possibleReplay(
-  { steps }: Route,
-  finding: Finding,
-): { log: string; box: string } | undefined {
-  if (finding.rule !== "message-not-kept") return undefined;
-  for (const write of steps) {
-    if (!isDurableWrite(write) || stepNameOf(write) !== finding.params.step) continue;
-    const delivery = replayableDelivery(write, steps);
-    if (delivery !== undefined) return { log: delivery.from.name, box: write.from.name };
-  }
-  return undefined;
 }
 
 /** The step that a finding says is lost. Undefined if the request has stored nothing for a job to find. */
@@ -114,7 +91,7 @@ function attributeFor({ request, step: stepName }: LostStep): string {
 
 /** The reads of jobs that could finish a request: they poll a store that it writes, and then start or redo work. */
 function possiblePolls(blueprint: Blueprint, route: Route, lost: string): Step[] {
-  const { routes, edition } = blueprint;
+  const { routes } = blueprint;
   const stores = route.steps.filter(isDurableWrite).map(({ to }) => to);
   const writes = route.steps.filter(({ verb }) => verb === "write").map(stepNameOf);
   const mayLeadOn = (step: Step, job: Route): boolean =>
@@ -126,14 +103,11 @@ function possiblePolls(blueprint: Blueprint, route: Route, lost: string): Step[]
   for (const job of routes) {
     if (job === route || job.task?.isInternal === false) continue;
     const last = job.steps.findLastIndex(
-      (step) =>
-        mayLeadOn(step, job) &&
-        (isInForce(ACCEPTS_UNSUPPORTED_ANSWERS, edition) || restarts(blueprint, step, lost)),
+      (step) => mayLeadOn(step, job) && restarts(blueprint, step, lost),
     );
     for (const step of job.steps.slice(0, last + 1)) {
       const isPoll = step.verb === "read" && rootOf(step).verb !== "deliver";
-      if (isPoll && stores.includes(step.to) && !isTooSlowToRecover(blueprint, step))
-        polls.push(step);
+      if (isPoll && stores.includes(step.to) && !isTooSlowToRecover(step)) polls.push(step);
     }
   }
   return polls;

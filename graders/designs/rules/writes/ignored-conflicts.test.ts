@@ -54,10 +54,10 @@ test.for<WriteCase>([
   ],
   ["the later step has a key of its own", "twitter", [], []],
   [
-    "a silent record covers a write without a key",
+    "a silent record before a write without a key is asked about",
     "twitter",
     [[`${ATTEMPT}, onConflict=continue`, ATTEMPT], KEYLESS_TWEET],
-    [],
+    ["ask-duplicate-stops?"],
   ],
   ["a record that goes on covers no other write", "twitter", [KEYLESS_TWEET], ["written-twice"]],
   [

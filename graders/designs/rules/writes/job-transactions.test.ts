@@ -5,27 +5,27 @@ const SWEEP = "Sweeper->>Order DB: write orders [guard=state]";
 const RECOVER = "Reconciler->>Payments DB: write payments [guard=state";
 
 test.each([
-  ["commit=separate", 4, ["job-done-too-early"]],
-  ["", 4, ["ask-attribute?"]],
-  ["commit=together", 4, []],
-  ["commit=separate", 3, []],
-])("a job returns the stock in a second step with [%s], edition %i", (how, edition, expected) => {
+  ["commit=separate", ["job-done-too-early"]],
+  ["", ["ask-attribute?"]],
+  ["commit=together", []],
+])("a job returns the stock in a second step with [%s]", (how, expected) => {
   const edits: [string, string][] = [
     ["read orders [state=pending]", "read orders []"],
     [`${SWEEP} + write stock []`, `${SWEEP}\nSweeper->>Order DB: write stock [${how}]`],
   ];
-  expect(writeFindings("shopping-cart", edits, edition)).toEqual(expected);
+  expect(writeFindings("shopping-cart", edits)).toEqual(expected);
 });
 
 test.each([
-  [", state=done]", 4, ["job-done-too-early, no run"]],
-  ["]", 4, ["ask-attribute?"]],
-  [", state=failed]", 4, []],
-  [", state=done] + write outbox []", 4, []],
-  [", state=done]", 3, []],
-])("a job recovers a payment with [guard=state%s, edition %i", (rest, edition, expected) => {
+  [", state=done]", ["job-done-too-early, no run"]],
+  ["]", ["ask-attribute?"]],
+  [", state=failed]", []],
+  [", state=done] + write outbox []", []],
+])("a job recovers a payment with [guard=state%s", (rest, expected) => {
   const ours = `${RECOVER}] + write refunds [guard=state] + write outbox []`;
-  expect(writeFindings("payments", [[ours, RECOVER + rest]], edition)).toEqual(expected);
+  // Without its own recovery, the refund gets a question that is of no interest here.
+  const findings = writeFindings("payments", [[ours, RECOVER + rest]]);
+  expect(findings.filter((it) => it !== "ask-duplicate-stops?")).toEqual(expected);
 });
 
 test("a job that recovers a payment need not write what a refund commits with that payment", () => {
@@ -37,5 +37,5 @@ test("a job that recovers a payment need not write what a refund commits with th
       `${RECOVER}, state=done] + write ledger [key=row]`,
     ],
   ];
-  expect(writeFindings("payments", edits, 4)).toEqual([]);
+  expect(writeFindings("payments", edits)).toEqual([]);
 });

@@ -22,7 +22,3 @@ test.for<WriteCase>([
 ])("%s", ([, slug, edits, expected]) => {
   expect(writeFindings(slug, edits)).toEqual(expected);
 });
-
-test("the third edition does not require it", () => {
-  expect(writeFindings("twitter", [[RECORD, ""]], 3)).toEqual([]);
-});

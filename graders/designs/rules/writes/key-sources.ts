@@ -1,8 +1,6 @@
 import type { Blueprint } from "../../calculate/blueprint.ts";
 import { tableOf } from "../../calculate/placement-of.ts";
 import type { Step } from "../../design/design.ts";
-import { ASKS_LOGIC } from "../../task/editions/behavior-changes.ts";
-import { isInForce } from "../../task/editions/editions.ts";
 import { findName, singular } from "../../text/names.ts";
 import { ask, placeOf } from "../ask.ts";
 import type { Finding } from "../check.ts";
@@ -14,7 +12,6 @@ import type { Finding } from "../check.ts";
 export function askKeySource(blueprint: Blueprint, write: Step): Finding | undefined {
   const { keyName: key, attributes } = write;
   if (key === undefined || attributes.key !== "fresh") return undefined;
-  if (!isInForce(ASKS_LOGIC, blueprint.edition)) return undefined;
   const table = tableOf(blueprint, write)?.name ?? write.name;
   if (findName(["id", `${singular(table.toLowerCase())}_id`], key) !== undefined) return undefined;
   const question = { rule: "ask-key-source", params: { at: placeOf(write), key } } as const;

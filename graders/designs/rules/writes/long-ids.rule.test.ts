@@ -6,26 +6,21 @@ import { gatesOf } from "../../../fixtures/toy-design.ts";
 import { parseWorksheet } from "../../sheet/document/parse-worksheet.ts";
 
 test.each([
-  ["uuid", 7, 2, "id-too-long"],
-  ["uuid, mode=insert", 7, 2, "id-too-long"],
-  ["uuid", 11, 2, "id-too-long"],
-  ["snowflake", 7, 2, "id-too-long"],
-  ["snowflake", 10, 2, "id-too-long"],
-  ["snowflake", 11, 2, undefined],
-  ["uuid", 7, 1, undefined],
-  ["snowflake", 7, 1, undefined],
-  ["natural", 7, 2, "known-flaw"],
-  ["counter", 7, 2, undefined],
-  ["short-random, mode=insert", 7, 2, undefined],
-  ["short-hash, mode=insert", 7, 2, undefined],
-  ["clock, mode=overwrite", 7, 2, "id-collision"],
-  ["local-counter, mode=overwrite", 7, 2, "id-collision"],
-])("id=%s for a key of %i characters, in edition %i: %s", (id, length, edition, rule) => {
-  const text = answerSheet({ keyLength: `${length}` }, 3)
-    .replace(/\[id=[^\]]*\]/, `[id=${id}]`)
-    .replace(/^edition: .*/m, `edition: ${edition}`);
+  ["uuid", 7, "id-too-long"],
+  ["uuid, mode=insert", 7, "id-too-long"],
+  ["uuid", 11, "id-too-long"],
+  ["snowflake", 7, "id-too-long"],
+  ["snowflake", 10, "id-too-long"],
+  ["snowflake", 11, undefined],
+  ["natural", 7, "known-flaw"],
+  ["counter", 7, undefined],
+  ["short-random, mode=insert", 7, undefined],
+  ["short-hash, mode=insert", 7, undefined],
+  ["clock, mode=overwrite", 7, "id-collision"],
+  ["local-counter, mode=overwrite", 7, "id-collision"],
+])("id=%s for a key of %i characters: %s", (id, length, rule) => {
+  const text = answerSheet({ keyLength: `${length}` }).replace(/\[id=[^\]]*\]/, `[id=${id}]`);
   const { design, reached } = gradeWorksheet(SHORTENER, parseWorksheet(text), {
-    hints: false,
     threshold: 60,
   });
   const [fault] = design!.checks.find((it) => it.id === "request.shorten")!.faults;

@@ -25,7 +25,6 @@ const BITS: Readonly<Record<string, number>> = { uuid: 128, snowflake: 64 };
 export const LONG_IDS_RULE: Rule<typeof MESSAGES> = {
   title: "An ID fits its short key",
   topic: "ids",
-  since: 2,
   stage: "request",
   find: longIds,
   messages: MESSAGES,

@@ -66,7 +66,6 @@ test.each([
 ])("a job that changes a contested row: %j", (job, expected) => {
   const toy = { putTask, put: `${WRITE} [guard=state]`, job };
   expect(gatesOf(toy)).toMatchObject(expected);
-  expect(gatesOf({ ...toy, edition: 2 })).toEqual([]);
 });
 
 test.each([

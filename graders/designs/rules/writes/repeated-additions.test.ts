@@ -22,8 +22,7 @@ test.each([
   expect(gatesOf(flush(steps))).toMatchObject(expected);
 });
 
-test("a job may add twice in the second edition, or to counts that may be off", () => {
-  expect(gatesOf({ ...flush(UNGUARDED), edition: 2 })).toEqual([]);
+test("a job may add twice to counts that may be off", () => {
   expect(gatesOf({ ...flush(UNGUARDED), rows: {} })).toEqual([]);
 });
 

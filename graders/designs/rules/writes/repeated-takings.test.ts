@@ -37,14 +37,7 @@ test.each([
   expect(gatesOf(claiming(attributes, job))).toMatchObject(expected);
 });
 
-test("the fourth edition accepts a step that claims", () => {
-  expect(gatesOf({ ...claiming(PICK, offer("Worker")), edition: 4 })).toEqual([]);
-});
-
-test.each([
-  [4, false],
-  [5, true],
-])("in edition %i, a picked step of a job is on the author's word: %s", (edition, isListed) => {
-  const { notChecked } = judgeToy({ ...claiming(PICK, "Worker->>DB: write clicks"), edition });
-  expect(notChecked.some(({ rule }) => rule === "claim-end-not-checked")).toBe(isListed);
+test("a picked step of a job is on the author's word", () => {
+  const { notChecked } = judgeToy(claiming(PICK, "Worker->>DB: write clicks"));
+  expect(notChecked.some(({ rule }) => rule === "claim-end-not-checked")).toBe(true);
 });

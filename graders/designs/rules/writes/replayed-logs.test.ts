@@ -16,7 +16,7 @@ function judgeEngine(key: string, answer = "") {
     Recorder->>Trades DB: write trades [key=${key}]`;
   const boxes =
     "| Engines | service | 1 | | 3 | |\n| Journal | queue | | | | |\n| Results | bus | | | | |";
-  return judgeChanged("stock-exchange", { boxes, requests: { place } }, 3);
+  return judgeChanged("stock-exchange", { boxes, requests: { place } });
 }
 
 const rulesIn = ({ checks }: ReturnType<typeof judgeEngine>) =>
@@ -32,12 +32,7 @@ test("a recorder that saves its offset can have the journal replayed, so a bus l
   expect(verdict.boxes.find(({ name }) => name === "Engines")?.use).toBeCloseTo(0.22, 2);
 });
 
-test("without that offset, the author says whether the journal is replayed", () => {
-  expect(rulesIn(judgeEngine("row"))).toEqual(["ask-finishing-job"]);
-  expect(rulesIn(judgeEngine("row", "placeWriteTradesStep=none"))).toEqual(["message-not-kept"]);
-  const replayed = judgeEngine("row", "placeWriteTradesStep=unseen");
-  expect(rulesIn(replayed)).toEqual([]);
-  expect(replayed.notChecked).toContainEqual(
-    expect.objectContaining({ rule: "replay-not-checked" }),
-  );
+test("without that offset, a message is lost, whatever the author claims", () => {
+  expect(rulesIn(judgeEngine("row"))).toEqual(["message-not-kept"]);
+  expect(rulesIn(judgeEngine("row", "placeWriteTradesStep=unseen"))).toEqual(["message-not-kept"]);
 });

@@ -27,7 +27,7 @@ export function replayedDelivery(write: Step, steps: readonly Step[]): Step | un
  * Finds the delivery from a log that could be replayed to recover a write that a pub/sub bus has lost. The log's
  * consumer must build its state from the log. `steps` are all steps of the write's route.
  */
-export function replayableDelivery(write: Step, steps: readonly Step[]): Step | undefined {
+function replayableDelivery(write: Step, steps: readonly Step[]): Step | undefined {
   const chain = ancestorsOf(write);
   const delivery = chain.find(({ verb, from }) => verb === "deliver" && from.kind === "queue");
   if (delivery === undefined) return undefined;

@@ -86,11 +86,11 @@ test("a record that is never updated does not excuse a write with a new ID", () 
   const toy = (rest: string) => ({
     rows: { once: {} },
     put: `API->>DB: write attempts [key=caller]\nAPI->>DB: write rows ${rest}`,
-    edition: 4,
   });
-  expect(gatesOf(toy("[key=fresh]"))).toMatchObject([fails("written-twice", { cause: "fresh" })]);
-  expect(gatesOf(toy("[key=fresh] + write attempts"))).toEqual([]);
-  expect(gatesOf(toy("[key=row]"))).toEqual([]);
+  const faultsWith = (rest: string) => gatesOf(toy(rest)).filter(({ isQuestion }) => !isQuestion);
+  expect(faultsWith("[key=fresh]")).toMatchObject([fails("written-twice", { cause: "fresh" })]);
+  expect(faultsWith("[key=fresh] + write attempts")).toEqual([]);
+  expect(faultsWith("[key=row]")).toEqual([]);
 });
 
 test("a write needs no key if it commits with a row that can become done only once", () => {
@@ -108,7 +108,7 @@ test("a write needs no key if it commits with a row that can become done only on
 describe("a key in a table of its own", () => {
   const ROW = "Payment service->>Payments DB: write payments [key=caller, column=idempotencyKey]";
   const KEY = "Payment service->>Payments DB: write attempts";
-  const retriesWith = (steps: string, edition: number) => {
+  const retriesWith = (steps: string) => {
     const dataModel = "payments(id pk, amount)\nattempts(idempotencyKey pk)\nrefunds(refundId pk)";
     const pay = `Checkout->>Payment service: pay
       ${steps}
@@ -116,7 +116,7 @@ describe("a key in a table of its own", () => {
       Payment service->>Payments DB: write ledger [key=row]`;
     const refund = pay.replace(steps, "Payment service->>Payments DB: write refunds [key=row]");
     const changes = { dataModel, requests: { pay, refund } };
-    return findingsIn(gradeChanged("payments", changes, { edition }).design!, "retry");
+    return findingsIn(gradeChanged("payments", changes).design!, "retry");
   };
 
   test.each([
@@ -126,6 +126,6 @@ describe("a key in a table of its own", () => {
     [`${ROW} + write attempts`, []],
     [`${KEY}\n${ROW}`, []],
   ])("%j", (steps, expected) => {
-    expect(retriesWith(steps, 3)).toMatchObject(expected);
+    expect(retriesWith(steps)).toMatchObject(expected);
   });
 });

@@ -9,8 +9,6 @@ import {
   stepNameOf,
   stepsBefore,
 } from "../../design/design.ts";
-import { CACHE_FILL_DOES_NOT_RACE } from "../../task/editions/behavior-changes.ts";
-import { isInForce } from "../../task/editions/editions.ts";
 import { isGuarded } from "../steps/guards.ts";
 import { hasShape } from "../steps/shapes.ts";
 
@@ -35,9 +33,7 @@ export function rivalWrites(blueprint: Blueprint): RivalWrite[] {
   const contested = requests.flatMap((request) => request.contested);
   const rivals: RivalWrite[] = [];
   for (const route of blueprint.routes) {
-    const writes = route.steps.filter(
-      (step) => canLose(step) && !onlyFillsCache(blueprint, route, step),
-    );
+    const writes = route.steps.filter((step) => canLose(step) && !onlyFillsCache(route, step));
     for (const race of route.task?.races ?? []) {
       const { data, before } = race;
       const shape = {
@@ -73,15 +69,13 @@ export function canLose(step: Step): boolean {
 }
 
 /** Whether a write only caches a row after a miss, while a later write to a durable store decides the race. */
-export function onlyFillsCache({ edition }: Blueprint, { steps }: Route, write: Step): boolean {
+export function onlyFillsCache({ steps }: Route, write: Step): boolean {
   if (write.branch !== "miss" || isDurableWrite(write) || isGuarded(write)) return false;
   const later = steps.slice(steps.indexOf(write));
   const change = later.find(
     (step) => stepNameOf(step) === stepNameOf(write) && step.branch === "always",
   );
-  return (
-    change !== undefined && isDurableWrite(change) && isInForce(CACHE_FILL_DOES_NOT_RACE, edition)
-  );
+  return change !== undefined && isDurableWrite(change);
 }
 
 /** Whether a write runs beyond the reach of its request's first guard: in a job, or after a queue or a timeout. */

@@ -4,11 +4,6 @@ import { isAfterFailure, isAlternative } from "../../design/branches.ts";
 import { type Step, isDurableWrite, stepNameOf } from "../../design/design.ts";
 import { isCoveredByResend, isResentFromMemory } from "../../design/resends.ts";
 import { commitTogether, goesOn } from "../../design/retry-keys.ts";
-import {
-  FIRST_WRITE_COMMITS_ALONE,
-  POLLER_SEES_ONLY_POLLED_DATA,
-} from "../../task/editions/behavior-changes.ts";
-import { isInForce } from "../../task/editions/editions.ts";
 import { inNotation, type Message } from "../../text/message.ts";
 import { theRequest } from "../../text/phrases.ts";
 import { type Finding, gate } from "../check.ts";
@@ -51,14 +46,11 @@ export function splitCommits(blueprint: Blueprint, route: Route): Finding[] {
     const params = { request, data, other, reason: why };
     // On a request's first write, `commit=separate` can only mean separate from the next write.
     // So report the split without asking.
-    const isApart =
-      first === writes[0] &&
-      first.attributes.commit === "separate" &&
-      isInForce(FIRST_WRITE_COMMITS_ALONE, blueprint.edition);
+    const isApart = first === writes[0] && first.attributes.commit === "separate";
     const isSplit = ({ rule, asks }: Finding): boolean =>
       rule === "dual-write" || (isApart && asks?.attribute === "commit");
-    return linkFindings(withoutUnpolledWrites(blueprint, route, second), first, second).map(
-      (finding) => (isSplit(finding) ? gate({ rule: "split-commit", params }, second) : finding),
+    return linkFindings(withoutUnpolledWrites(route, second), first, second).map((finding) =>
+      isSplit(finding) ? gate({ rule: "split-commit", params }, second) : finding,
     );
   });
 }
@@ -67,9 +59,8 @@ export function splitCommits(blueprint: Blueprint, route: Route): Finding[] {
  * For a polling request, removes the writes after `second` to data that it never reads. Such
  * writes cannot make the poller find its row again after a crash.
  */
-function withoutUnpolledWrites({ edition }: Blueprint, route: Route, second: Step): Route {
-  if (route.task?.isInternal !== true || !isInForce(POLLER_SEES_ONLY_POLLED_DATA, edition))
-    return route;
+function withoutUnpolledWrites(route: Route, second: Step): Route {
+  if (route.task?.isInternal !== true) return route;
   const polled = route.steps.filter(({ verb }) => verb === "read").map(({ name }) => name);
   const end = route.steps.indexOf(second);
   const steps = route.steps.filter(

@@ -31,7 +31,7 @@ function sweeper(steps: string): [string, string] {
 }
 
 test.for<WriteCase>([
-  ["a silent step lets the retry go on", "whatsapp", [recordFirst("seen", "")], []],
+  ["a silent step is asked about", "whatsapp", [recordFirst("seen", "")], ["ask-duplicate-stops?"]],
   [
     "a resend stops before it is queued",
     "whatsapp",
@@ -75,7 +75,7 @@ test.for<WriteCase>([
     "that job picks other rows",
     "payments",
     [stopAt(PAY), [SEARCH, SEARCH.replaceAll("pending", "failed")]],
-    ["dual-write"],
+    ["dual-write", "ask-duplicate-stops?"],
   ],
   ["the transaction is not stated", "twitter", [stopInstead(ATTEMPT)], ["ask-attribute?"]],
   [
@@ -103,15 +103,11 @@ test.for([
   [", onConflict=continue, state=done", []],
   [", onConflict=stop, state=pending", []],
 ] as const)("a record of duplicates with %j", ([attributes, expected]) => {
-  expect(writeFindings("whatsapp", [recordFirst("dedupKeys", attributes)], 3)).toEqual(expected);
+  expect(writeFindings("whatsapp", [recordFirst("dedupKeys", attributes)])).toEqual(expected);
 });
 
-test.for([1, 4, 5])("a retry that stops too early fails in edition %i", (edition) => {
-  const { design } = gradeEdited(
-    "whatsapp",
-    { edits: [recordFirst("seen", ", onConflict=stop")] },
-    { edition },
-  );
+test("a retry that stops too early fails", () => {
+  const { design } = gradeEdited("whatsapp", { edits: [recordFirst("seen", ", onConflict=stop")] });
   expect(design!.checks.flatMap(({ faults }) => faults)).toMatchObject([
     { rule: "dual-write", isGate: true, params: { step: "write messages", stopsAt: "seen" } },
   ]);

@@ -2,8 +2,6 @@ import type { Blueprint, Route } from "../../calculate/blueprint.ts";
 import { stopsThatLose } from "../../calculate/stopped-retries.ts";
 import { nextStepTo, possibleStopsBefore, stepsToResume } from "../../design/conflicts.ts";
 import { type Step, isDurableWrite, isOneMessage, stepsBefore } from "../../design/design.ts";
-import { ASKS_LOGIC } from "../../task/editions/behavior-changes.ts";
-import { isInForce } from "../../task/editions/editions.ts";
 import type { Message } from "../../text/message.ts";
 import { ask, askFor, type AtStep, placeOf, questionAt, type StepPlace } from "../ask.ts";
 import { type Finding, gate } from "../check.ts";
@@ -32,7 +30,6 @@ export function stoppedWork(blueprint: Blueprint, route: Route, effect: Step): F
 
 /** Asks whether a retry stops at a write that it finds already made, if the effect would then be lost. */
 export function askWhetherRetryStops(blueprint: Blueprint, route: Route, effect: Step): Finding[] {
-  if (!isInForce(ASKS_LOGIC, blueprint.edition)) return [];
   const { steps } = route;
   for (const stop of stopsThatLose(blueprint, route, effect, possibleStopsBefore(effect, steps))) {
     const [loss] = lossAt(blueprint, route, effect, [stop]);

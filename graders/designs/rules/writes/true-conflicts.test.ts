@@ -57,9 +57,7 @@ test.for(matrixRows({ always: ALWAYS, others }))(
       ])
       .filter(([before, after]) => before !== after);
     if (ALWAYS.includes(slug)) expect(edits).not.toEqual([]);
-    const [plain, detailed] = [[], edits].map((it) =>
-      gradeEdited(slug, { edits: it }, { edition: 4 }),
-    );
+    const [plain, detailed] = [[], edits].map((it) => gradeEdited(slug, { edits: it }));
     expect(detailed!.total).toEqual(plain!.total);
     expect(detailed!.design!.challenges.map(({ state }) => state)).toEqual(
       plain!.design!.challenges.map(({ state }) => state),

@@ -102,21 +102,16 @@ test.for<WriteCase>([
   expect(writeFindings(slug, edits)).toEqual(expected);
 });
 
-test("the third edition does not require it", () => {
-  expect(writeFindings("uber", [[ACCEPT, CHECKED]], 3)).toEqual([]);
-});
-
 test.for([
-  [`Auction DB: ${BID}`, 4, false],
-  [`Auction DB: ${BID}`, 3, true],
-  [`Auction DB: ${BID.replace("state", "check")}`, 4, true],
-  [`Auction cache: write auctions [guard=state]\nAPI->>Auction DB: ${BID}`, 4, true],
-] as const)("a cache fill before %j, in edition %i", ([steps, edition, isLost]) => {
+  [`Auction DB: ${BID}`, false],
+  [`Auction DB: ${BID.replace("state", "check")}`, true],
+  [`Auction cache: write auctions [guard=state]\nAPI->>Auction DB: ${BID}`, true],
+] as const)("a cache fill before %j", ([steps, isLost]) => {
   const fill = `Auction cache: read auctions [ttl=1s]
     opt miss
     API->>Auction DB: read auctions
     API-)Auction cache: write auctions [guard=none]
     end`;
   const edit: [string, string] = [`Auction DB: ${BID}`, `${fill}\nAPI->>${steps}`];
-  expect(writeFindings("online-auction", [edit], edition)).toEqual(isLost ? ["lost-update"] : []);
+  expect(writeFindings("online-auction", [edit])).toEqual(isLost ? ["lost-update"] : []);
 });

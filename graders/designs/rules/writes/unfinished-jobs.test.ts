@@ -25,7 +25,6 @@ test.each<[string, ExpectedFinding[]]>([
 ])("a job that goes on with %j", (steps, expected) => {
   const job = `${FIND}\n${steps}`;
   expect(gatesOf({ putTask, put, job })).toMatchObject(expected);
-  expect(gatesOf({ putTask, put, job, edition: 2 })).toEqual([]);
 });
 
 test("a relay may delete an outbox row only once it has sent the message", () => {

@@ -55,8 +55,8 @@ function isOnlyDefense(blueprint: Blueprint, { steps }: Route, write: Step): boo
   if (steps.some((it) => it !== write && it.line <= write.line && isGuarded(it))) return false;
   if (rivalWrites(blueprint).some((it) => it.write === write && it.isDecided && !it.race))
     return true;
-  const { questions, retiredQuestions } = blueprint.task;
-  const options = Object.values({ ...questions, ...retiredQuestions }).flatMap((it) => it.options);
+  const { questions, followUpQuestions } = blueprint.task;
+  const options = Object.values({ ...questions, ...followUpQuestions }).flatMap((it) => it.options);
   const needed = options
     .flatMap(({ needs }) => needs)
     .flatMap(({ anyOf }) => (anyOf.length === 1 ? anyOf : []));

@@ -16,7 +16,6 @@ import type { Claim } from "../../task/design-parts.ts";
 import type { Message } from "../../text/message.ts";
 import { type Finding, gate } from "../check.ts";
 import { survivesCrash } from "../freshness/survives-crash.ts";
-import { isUnseen } from "../which-step.ts";
 import { lostTimer } from "./claim-timers.ts";
 
 /** A column value that a reservation sets and that nothing resets, such as `status = 'held'`. */
@@ -52,7 +51,7 @@ export function unresetClaim(
   );
   const taking = claim.endsIn === undefined ? first : (onRow.at(-1) ?? first);
   const expires = (secondsOf(taking.attributes.ttl) ?? Infinity) < Infinity;
-  if (expires || isUnseen(blueprint, `${claim.id}Step`)) return [];
+  if (expires) return [];
   const writes = possibleResets(blueprint, claim, taking);
   const endings = writes.filter((it) => blueprint.route(claim.endsIn ?? "")?.steps.includes(it));
   for (const wanted of first.condition ?? []) {

@@ -6,11 +6,11 @@ import { unverifiedClaimsOf } from "../apply-rules.ts";
 type Edit = [string, string];
 
 const OWNER: Edit = ["[id=counter,", "[guard=owner, id=counter,"];
-const NEAREST: Edit = ["write carts [merge=lines]", "write carts [copy=nearest]"];
+const NEAREST: Edit = ["write carts []", "write carts [copy=nearest]"];
 const SEEN = "Parser->>Seen filter: write seen";
 
-function doubtsIn(slug: string, edits: Edit[], edition = 4): unknown[] {
-  const { subject, sheet } = editedSheet(slug, { edits }, edition);
+function doubtsIn(slug: string, edits: Edit[]): unknown[] {
+  const { subject, sheet } = editedSheet(slug, { edits });
   const unverifiedClaims = unverifiedClaimsOf(blueprintFor(subject, sheet), new Map());
   return unverifiedClaims.flatMap((it) => (it.rule === "flaw-not-checked" ? it.params : []));
 }
@@ -40,8 +40,7 @@ test.for<[slug: string, data: string, sound: Edit[], flaw: Edit]>([
     [NEAREST],
     ["cartID pk, productID pk, quantity", "cartID pk, items json"],
   ],
-])("%s: a doubtful write of %s is not checked, from edition 4", ([slug, data, sound, flaw]) => {
+])("%s: a doubtful write of %s is not checked", ([slug, data, sound, flaw]) => {
   expect(doubtsIn(slug, sound)).toEqual([]);
   expect(doubtsIn(slug, [...sound, flaw])).toMatchObject([{ data }]);
-  expect(doubtsIn(slug, [...sound, flaw], 3)).toEqual([]);
 });

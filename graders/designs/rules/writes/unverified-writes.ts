@@ -2,8 +2,6 @@ import type { Blueprint, Route } from "../../calculate/blueprint.ts";
 import { mainPlacementOf } from "../../calculate/placement-of.ts";
 import { type Step, isDurableWrite, stepNameOf, stepsBefore } from "../../design/design.ts";
 import { isSameKey } from "../../design/is-same-key.ts";
-import { LISTS_UNVERIFIED_WRITES } from "../../task/editions/behavior-changes.ts";
-import { isInForce } from "../../task/editions/editions.ts";
 import type { Diagnostic } from "../../text/diagnostic.ts";
 import { GUARANTEE } from "../tables/missing-uniqueness.ts";
 import { isElsewhere } from "../tables/unseen-data.ts";
@@ -18,7 +16,6 @@ const MIN_ROW_BYTES = 4;
 
 /** Lists as not checked the writes that are safe only if the design does more than it shows. */
 export function unverifiedWrites(blueprint: Blueprint, ...gapFinders: FindGap[]): Diagnostic[] {
-  if (!isInForce(LISTS_UNVERIFIED_WRITES, blueprint.edition)) return [];
   const found = new Map<string, Diagnostic>();
   for (const route of blueprint.routes)
     for (const write of route.steps.filter(({ verb }) => verb === "write"))

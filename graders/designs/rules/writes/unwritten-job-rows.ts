@@ -1,7 +1,5 @@
 import type { Blueprint, Route } from "../../calculate/blueprint.ts";
 import { ancestorsOf, type Step, stepNameOf, stepsBefore } from "../../design/design.ts";
-import { JOB_NEEDS_ITS_ROW } from "../../task/editions/behavior-changes.ts";
-import { isInForce } from "../../task/editions/editions.ts";
 import { type Finding, gate } from "../check.ts";
 import { linkFindings } from "./dual-writes.ts";
 
@@ -12,7 +10,6 @@ export function unwrittenJobRow(
   first: Step,
   effect: Step,
 ): Finding[] {
-  if (!isInForce(JOB_NEEDS_ITS_ROW, blueprint.edition)) return [];
   const polls = route.steps.filter(
     ({ verb, outboxOf }) => verb === "read" && outboxOf !== undefined,
   );

@@ -2,11 +2,7 @@ import { expect, test } from "vitest";
 import { gradeEdited } from "../../../fixtures/design-sheet.ts";
 
 function rulesIn(edits: [string, string][]): string[] {
-  const { checks } = gradeEdited(
-    "ticket-booking",
-    { edits },
-    { edition: 5, skipsIncidents: true },
-  ).design!;
+  const { checks } = gradeEdited("ticket-booking", { edits }, { skipsIncidents: true }).design!;
   return checks.flatMap(({ faults }) => faults.map(({ rule }) => rule));
 }
 

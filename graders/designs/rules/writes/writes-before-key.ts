@@ -1,15 +1,13 @@
-import type { Blueprint, Route } from "../../calculate/blueprint.ts";
+import type { Route } from "../../calculate/blueprint.ts";
 import { consumerOf, isDurableWrite } from "../../design/design.ts";
-import { CHECKS_WRITES_BEFORE_KEY } from "../../task/editions/behavior-changes.ts";
-import { isInForce } from "../../task/editions/editions.ts";
 import { type Finding, gate } from "../check.ts";
 
 /** Finds the changes of contested data that commit before the request's idempotency key can refuse a retry. */
-export function writesBeforeKey({ edition }: Blueprint, route: Route): Finding[] {
+export function writesBeforeKey(route: Route): Finding[] {
   const { request = "", task, steps } = route;
   const writes = steps.filter((step) => step.verb === "write" && consumerOf(step) === undefined);
   const keyed = writes.find(({ attributes }) => attributes.key === "caller");
-  if (keyed === undefined || !isInForce(CHECKS_WRITES_BEFORE_KEY, edition)) return [];
+  if (keyed === undefined) return [];
   const findings: Finding[] = [];
   for (const step of writes.filter((it) => it.line < keyed.line && isDurableWrite(it))) {
     const { key = "none", guard, mode } = step.attributes;

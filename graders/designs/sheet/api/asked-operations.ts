@@ -1,15 +1,13 @@
 import { operationsFor, requiringOnly } from "../../task/core-parts.ts";
-import type { Edition } from "../../task/editions/edition.ts";
-import { taskInEdition } from "../../task/editions/task-in-edition.ts";
 import type { Operation, System } from "../../task/system.ts";
 import { askedRequests } from "../asked-requests.ts";
 import type { Worksheet } from "../document/parse-worksheet.ts";
 import { CURSOR, IDEMPOTENCY_KEY, PAGE_SIZE } from "./roles.ts";
 
 /** Returns a design problem's operations, with only the operations of its core requests marked as required. */
-export function coreOperations(system: System, edition: Edition): readonly Operation[] {
+export function coreOperations(system: System): readonly Operation[] {
   const { operations, design } = system;
-  const core = design && taskInEdition(design, edition.number).coreRequests;
+  const core = design && design.coreRequests;
   return core === undefined ? operations : requiringOnly(operations, operationsFor(system, core));
 }
 
@@ -20,19 +18,18 @@ export function coreOperations(system: System, edition: Edition): readonly Opera
 export function askedOperations(
   system: System,
   sheet: Worksheet,
-  edition: Edition,
   writtenOperations: () => readonly string[],
 ): readonly Operation[] {
-  if (sheet.front?.hasKeyEstimates === true) return coreOperations(system, edition);
-  const requests = askedRequests(system.design, sheet, edition);
+  if (sheet.front?.hasKeyEstimates === true) return coreOperations(system);
+  const requests = askedRequests(system.design, sheet);
   if (requests === undefined) return system.operations;
   const ids = [...operationsFor(system, requests), ...writtenOperations()];
   return requiringOnly(system.operations, ids);
 }
 
 /** The IDs of the operations that a worksheet may omit. Their missing fields do not affect the grade. */
-export function sideOperations(system: System, sheet: Worksheet, edition: Edition): string[] {
-  const asked = askedRequests(system.design, sheet, edition);
+export function sideOperations(system: System, sheet: Worksheet): string[] {
+  const asked = askedRequests(system.design, sheet);
   if (asked === undefined) return [];
   const requests = system.design?.requests ?? {};
   const needed = [...operationsFor(system, asked), ...asked.map((id) => requests[id]?.operation)];

@@ -36,6 +36,6 @@ test.each([
   expect(read(text)).toHaveLength(2);
 });
 
-test("the first edition groups lines as it always has", () => {
+test("without a way to continue a line, each line is an operation", () => {
   expect(parseOperations("POST /urls\n-> shortUrl", 1)).toHaveLength(2);
 });

@@ -1,6 +1,3 @@
-import type { Edition } from "../../task/editions/edition.ts";
-import { API_IGNORES_STEP_COMMENTS } from "../../task/editions/behavior-changes.ts";
-import { isInForce } from "../../task/editions/editions.ts";
 import type { System } from "../../task/system.ts";
 import type { NumberedLine } from "../../text/numbered-line.ts";
 import type { Worksheet } from "../document/parse-worksheet.ts";
@@ -30,9 +27,7 @@ const HTTP_CALL = /\b(GET|HEAD|POST|PUT|PATCH|DELETE) ([^\s?(]+)/;
 export function drawnCallsIn(
   { design: task }: System,
   design: Worksheet["design"],
-  edition: Edition,
 ): Map<string, DrawnCalls> {
-  const ignoresComments = isInForce(API_IGNORES_STEP_COMMENTS, edition);
   const calls = new Map<string, DrawnCalls>();
   for (const { name, lines } of design?.requests ?? []) {
     const operation = task?.requests[name]?.operation;
@@ -42,12 +37,11 @@ export function drawnCallsIn(
     const writeKeys = [...(calls.get(operation)?.writeKeys ?? [])];
     let caller: string | undefined;
     for (const { text } of lines) {
-      if (!ignoresComments) keyNames.push(...(text.match(/(?<=\b(?:column|param)=)\w+/g) ?? []));
       const [, sender, label = ""] = STEP.exec(text) ?? [];
       caller ??= sender;
       if (sender !== undefined && sender === caller) labels.push(label.trim());
     }
-    for (const { isWrite, pairs = [] } of ignoresComments ? partsOf(lines) : [])
+    for (const { isWrite, pairs = [] } of partsOf(lines))
       for (const [attribute, value] of pairs) {
         if (attribute === "column" || attribute === "param") keyNames.push(value);
         if (attribute === "key" && value.startsWith("by:") && isWrite)

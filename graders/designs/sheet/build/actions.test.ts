@@ -1,5 +1,4 @@
 import { expect, test } from "vitest";
-import { TYPED } from "../edit/dialect.ts";
 import { findTable, writeTable } from "../edit/edit-tables.ts";
 import { findBox, readBoard } from "../edit/read-board.ts";
 import { addPickedStep } from "./add-step.ts";
@@ -117,7 +116,7 @@ test("joining keeps both notes, and does not change when a step runs", () => {
 test("a cache adds the read, the read on a miss and the fill", () => {
   const text = sheetWith(CALL, READ, SEND);
   expect(tablesReadAlong(text, ARROW)).toEqual(["tweets"]);
-  expect(stepsOf(putCache(text, ARROW, { table: "tweets", cache: "Feed cache" }, TYPED))).toEqual([
+  expect(stepsOf(putCache(text, ARROW, { table: "tweets", cache: "Feed cache" }))).toEqual([
     "Tweet service->>Feed cache: read tweets",
     "opt miss",
     READ,
@@ -129,7 +128,7 @@ test("a cache adds the read, the read on a miss and the fill", () => {
 
 test("an arrow's steps, and what its target did next, go to the new target", () => {
   const relay = "Tweets DB-)Kafka: relay";
-  const text = pointArrow(sheetWith(CALL, WRITE, relay, DELIVER), ARROW, "Spare DB", TYPED);
+  const text = pointArrow(sheetWith(CALL, WRITE, relay, DELIVER), ARROW, "Spare DB");
   expect(stepsOf(text)).toEqual(
     [WRITE, relay, DELIVER].map((it) => it.replace("Tweets DB", "Spare DB")),
   );

@@ -25,7 +25,7 @@ export interface PickedStep {
 
 /** Adds a step exactly where `place.at` says, after the steps that lead to its caller. */
 export function addPickedStep(place: LinePlace, picked: PickedStep): AppliedLine {
-  const { text, diagram, dialect, at } = place;
+  const { text, diagram, at } = place;
   const board = readBoard(text);
   const count = typeof at === "number" ? at : diagram.steps.indexOf(at) + 1;
   const trace = { board, diagram, count };
@@ -48,10 +48,9 @@ export function addPickedStep(place: LinePlace, picked: PickedStep): AppliedLine
 
   const next = count === 0 ? diagram.steps[0] : undefined;
   const longer = next
-    ? addStepsBefore(text, trace, waySteps, next, dialect)
-    : takeWay(text, trace, wayOf(trace, route, waySteps), dialect);
+    ? addStepsBefore(text, trace, waySteps, next)
+    : takeWay(text, trace, wayOf(trace, route, waySteps));
   const added = placeIn(longer, { ...place, part: 0 }, count + waySteps.length - 1);
-  if (!dialect.isTyped) return { result: added, notes: [], ignored: [], offers: [] };
   const applied = writeStep(added, { parts: [part], timing: lineOf(added).timing });
   const newArrows = waySteps.slice(0, -1).map(({ from: owner, to: name }) => ({ name, owner }));
   return applied.result === undefined

@@ -1,6 +1,5 @@
 import { dropAbandonedArrows } from "../edit/abandoned-arrows.ts";
 import { isBroker } from "../edit/box-roles.ts";
-import type { Dialect } from "../edit/dialect.ts";
 import { addArrow, isAlong, withoutSketched } from "../edit/edit-arrows.ts";
 import { addRows } from "../edit/edit-rows.ts";
 import { addStep, addStepBeside, changeStep } from "../edit/edit-steps.ts";
@@ -34,10 +33,9 @@ export function putCache(
   text: string,
   arrow: PlainArrow,
   { table, cache }: { readonly table: string; readonly cache: string },
-  dialect: Dialect,
 ): string {
   const board = readBoard(text);
-  let result = addRows(text, cache, [table], dialect);
+  let result = addRows(text, cache, [table]);
   for (const diagram of board.diagrams) {
     const reads = callsIn(board, diagram.steps).filter(
       ({ step, verb, rows }) => verb === "read" && isAlong(step, arrow) && rows.includes(table),
@@ -57,7 +55,7 @@ export function putCache(
         text: `write ${table}`,
       } as const;
       change(index, (now, read) => addStepBeside(result, now, read, lookup, "before"));
-      change(index + 1, (now, read) => setMiss(result, now, read, true, dialect));
+      change(index + 1, (now, read) => setMiss(result, now, read, true));
       change(index + 1, (now, read) => addStepBeside(result, now, read, fill, "after"));
     }
   }
@@ -68,7 +66,7 @@ export function putCache(
  * Redirects all steps along an arrow to another box. The new target also takes over the
  * steps that the old target made next.
  */
-export function pointArrow(text: string, arrow: PlainArrow, to: string, dialect: Dialect): string {
+export function pointArrow(text: string, arrow: PlainArrow, to: string): string {
   let result = text;
   for (const diagram of readBoard(text).diagrams) {
     let isMoved = false;
@@ -81,7 +79,7 @@ export function pointArrow(text: string, arrow: PlainArrow, to: string, dialect:
         result = changeStep(result, diagram, step, { from: moved(step.from), to: moved(step.to) });
     }
   }
-  const kept = withoutSketched(keepDrawing(text, result, dialect), arrow);
+  const kept = withoutSketched(keepDrawing(text, result), arrow);
   return addArrow(dropAbandonedArrows(text, kept), { from: arrow.from, to });
 }
 

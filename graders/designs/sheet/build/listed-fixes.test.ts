@@ -13,7 +13,6 @@ import {
 } from "../../walk-through/level/build-level.ts";
 import { judgeLevel } from "../../walk-through/level/judge-level.ts";
 import { type Play, playScript } from "../../walk-through/play-script.ts";
-import { TYPED } from "../edit/dialect.ts";
 import { buildDesign, stepsIn } from "./fixtures/build-design.ts";
 import { partDifferences } from "./part-differences.ts";
 
@@ -31,14 +30,14 @@ test.for(SYSTEMS)("every listed fix of %s can be built, and gets its verdict", (
     const level = buildLevel(stage, stages);
     if (typeof level === "string") continue;
     levelCount += 1;
-    const reader = { subject: stage.judged.subject, dialect: TYPED };
+    const reader = { subject: stage.judged.subject };
     for (const fix of [...workingFixes(stage), ...wrongFixes(stage)]) {
       const name = `${slug}: ${fix.section.title}`;
       const goal = levelSheet(stage, fix.judged.draft);
       const built = buildDesign(reader, level.sheet, goal);
       expect.soft(stepsIn(reader, built), name).toEqual(stepsIn(reader, goal));
       // The board keeps a table that no step uses anymore.
-      const left = partDifferences(TYPED, built, goal).filter(
+      const left = partDifferences(built, goal).filter(
         (it) => it.kind !== "table" || !it.isRemoved,
       );
       expect.soft(left, name).toEqual([]);

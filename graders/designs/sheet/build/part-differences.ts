@@ -1,7 +1,6 @@
 import type { Box } from "../../design/design.ts";
 import type { WrittenEntity, WrittenKey } from "../../design/written-entity.ts";
 import { rowsIn } from "../edit/board-contents.ts";
-import type { Dialect } from "../edit/dialect.ts";
 import { policyOf } from "../edit/edit-policy.ts";
 import { findTable, tablesIn } from "../edit/edit-tables.ts";
 import { findBox, readBoard } from "../edit/read-board.ts";
@@ -21,19 +20,11 @@ export type PartDifference = { readonly isRemoved: boolean } & (
 );
 
 /** Lists the differences in boxes, tables and policy between two worksheets. Additions come before removals. */
-export function partDifferences(dialect: Dialect, before: string, after: string): PartDifference[] {
-  return [
-    ...partsOnlyIn(after, before, dialect, false),
-    ...partsOnlyIn(before, after, dialect, true),
-  ];
+export function partDifferences(before: string, after: string): PartDifference[] {
+  return [...partsOnlyIn(after, before, false), ...partsOnlyIn(before, after, true)];
 }
 
-function partsOnlyIn(
-  text: string,
-  other: string,
-  dialect: Dialect,
-  isRemoved: boolean,
-): PartDifference[] {
+function partsOnlyIn(text: string, other: string, isRemoved: boolean): PartDifference[] {
   const [board, otherBoard] = [readBoard(text), readBoard(other)];
   const parts: PartDifference[] = [];
   for (const box of board.boxes) {
@@ -46,8 +37,8 @@ function partsOnlyIn(
       if (value !== "" && value !== otherValue && !(isRemoved && otherValue !== ""))
         parts.push({ kind: "setting", box, setting, value, isRemoved });
     }
-    const otherTables = rowsIn(otherBoard, box.name, dialect);
-    for (const table of rowsIn(board, box.name, dialect))
+    const otherTables = rowsIn(otherBoard, box.name);
+    for (const table of rowsIn(board, box.name))
       if (!otherTables.includes(table)) parts.push({ kind: "table", table, box, isRemoved });
   }
   for (const table of tablesIn(text)) {

@@ -6,7 +6,7 @@ import { inferredSteps } from "../trace/calls.ts";
 import { type SentencePart, sentenceOf } from "./sentence.ts";
 
 /** The context needed to parse any worksheet of one design problem. */
-export type SheetReader = Pick<LinePlace, "subject" | "dialect">;
+export type SheetReader = Pick<LinePlace, "subject">;
 
 /** A step, or one part of a transaction. */
 export interface Action {

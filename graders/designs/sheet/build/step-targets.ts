@@ -49,14 +49,14 @@ export function serversFor({ text }: LinePlace, target: Box): Box[] {
  * Lists the user's tables, each with the verbs that `caller` can use on it. If `caller` is
  * undefined, a server is assumed.
  */
-export function tableTargets({ text, dialect }: LinePlace, caller: Box | undefined): StepTarget[] {
+export function tableTargets({ text }: LinePlace, caller: Box | undefined): StepTarget[] {
   const board = readBoard(text);
   if (caller !== undefined && (isStore(caller) || isBroker(caller))) return [];
   const holders = board.boxes.filter((box) => isStore(box) || box.kind === "cdn" || box === caller);
   return holders.flatMap((box) => {
     const isInMemory = !isStore(box) || box.kind === "cache";
     const verbs = isInMemory ? MEMORY_VERBS : DURABLE_VERBS;
-    return rowsIn(board, box.name, dialect).map((data) => ({ box, data, verbs }));
+    return rowsIn(board, box.name).map((data) => ({ box, data, verbs }));
   });
 }
 

@@ -1,4 +1,5 @@
 import { anyOf } from "../../../model/any-of.ts";
+import { decodeLossy, decodeText } from "../../../model/decode-text.ts";
 import type { Diagnostic } from "../../text/diagnostic.ts";
 import { drawingFormat } from "./drawing-format.ts";
 
@@ -18,19 +19,18 @@ const OTHER_FORMATS: readonly (readonly [RegExp, Diagnostic])[] = [
   [/^(?:PK\p{Cc}|\{\\rtf)/u, { rule: "file-is-word-document" }],
 ];
 
-/** Decodes the encodings that editors use: UTF-8, UTF-16 with or without a BOM, or Windows-1252. */
+/**
+ * Decodes a worksheet. A file in another format is let through, so that the parser names the format, which helps
+ * more than naming the encoding.
+ * @throws EncodingError
+ */
 export function decodeWorksheet(bytes: Uint8Array): string {
-  const [first, second] = bytes;
-  if ((first === 0xff && second === 0xfe) || (first !== 0 && second === 0)) {
-    return new TextDecoder("utf-16le").decode(bytes);
-  }
-  if ((first === 0xfe && second === 0xff) || (first === 0 && second !== 0)) {
-    return new TextDecoder("utf-16be").decode(bytes);
-  }
   try {
-    return new TextDecoder("utf-8", { fatal: true }).decode(bytes);
-  } catch {
-    return new TextDecoder("windows-1252").decode(bytes);
+    return decodeText(bytes);
+  } catch (error) {
+    const lossy = decodeLossy(bytes);
+    if (otherFormat(lossy) === undefined) throw error;
+    return lossy;
   }
 }
 

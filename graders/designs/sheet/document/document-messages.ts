@@ -34,17 +34,11 @@ export const SHEET = {
   "front-matter-missing": (): Message => ({
     what: "The front matter is missing: the lines between --- that name the system.",
   }),
-  "front-matter-unknown-format": ({
-    current,
-    older,
-  }: {
-    current: number;
-    older: readonly number[];
-  }): Message => ({
-    what: `"kata-worksheet" in the front matter must be ${current}, or ${older.join(" or ")} for an older worksheet.`,
+  "front-matter-unknown-format": ({ current }: { current: number }): Message => ({
+    what: `"kata-worksheet" in the front matter must be a format from 1 to ${current}.`,
   }),
   "front-matter-without-system": (): Message => ({
-    what: "The front matter names no system and version.",
+    what: "The front matter names no system.",
   }),
   "front-matter-line-unknown": (p: { written: string; meant: string | undefined }): Message => ({
     what: `The line "${p.written}" of the front matter is ignored.`,
@@ -66,16 +60,14 @@ export const SHEET = {
     what: `The front matter has both "${p.used}" and "${p.ignored}". The second is ignored.`,
     action: inEveryFrontEnd("Keep only one of them."),
   }),
-  "sheet-of-other-version": ({
-    system,
-    written,
-    graded,
-  }: {
-    system: string;
-    written: number;
-    graded: number;
-  }): Message => ({
-    what: `This worksheet was written for version ${written} of ${system}, and is graded by version ${graded}.`,
+  "flowchart-not-graded": (): Message => ({
+    what: "kata grades the steps of each request, not this drawing.",
+    action: {
+      ...inEveryFrontEnd(
+        "Open this file with `kata open`, and trace each request on the whiteboard.",
+      ),
+      app: "Trace each request on the board.",
+    },
   }),
   "sheet-line-too-long": ({
     length,

@@ -4,7 +4,6 @@ export const FIELD_NAMES: readonly string[] = [
   "kata-worksheet",
   "system",
   "version",
-  "edition",
   "set",
   "estimates",
   SKIPPED_FIELD,

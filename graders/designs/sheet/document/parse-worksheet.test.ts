@@ -1,11 +1,9 @@
 import { format } from "prettier";
 import { describe, expect, test } from "vitest";
-import { keywordSystem } from "../../../compat/frozen-systems.ts";
 import { renderMarkdown } from "../../../worksheets/render-markdown.ts";
 import { PACKAGE_ROOT } from "../../../files/package-root.ts";
 import { loadSystem } from "../../authoring/open/load-system.ts";
 import type { Audience } from "../../render/render-sheet.ts";
-import { NEWEST_EDITION } from "../../task/editions/editions.ts";
 import { isPractice } from "../../task/key-estimates.ts";
 import { createVariant } from "../../task/variant.ts";
 import { type Diagnostic, diagnosticKey } from "../../text/diagnostic.ts";
@@ -14,7 +12,7 @@ import { MAX_WORKSHEET_BYTES, SLOT_IDS, writeSlot } from "./slots.ts";
 
 // Two design problems are enough: all worksheets come from the same templates, and `kata
 // worksheet verify` parses those of every problem.
-const SYSTEMS = [loadSystem(PACKAGE_ROOT, "twitter"), keywordSystem("llm-inference")!];
+const SYSTEMS = [loadSystem(PACKAGE_ROOT, "twitter"), loadSystem(PACKAGE_ROOT, "llm-inference")];
 
 function render(index: number, audience: Audience, overrides = {}): string {
   const system = SYSTEMS[index];
@@ -37,8 +35,7 @@ describe.each(SYSTEMS.map((system, index) => [system.slug, index] as const))(
   "%s",
   (slug, index) => {
     const system = SYSTEMS[index]!;
-    const hasDesign = system.design !== undefined;
-    const slots = SLOT_IDS.filter((id) => !hasDesign || id !== "diagram");
+    const slots = SLOT_IDS.filter((id) => id !== "diagram");
     const estimates = new Set([
       ...(system.design?.leadEstimates ?? []),
       ...Object.keys(system.estimates),
@@ -49,10 +46,8 @@ describe.each(SYSTEMS.map((system, index) => [system.slug, index] as const))(
       const sheet = parseWorksheet(render(index, "candidate"));
       expect(sheet.problems).toEqual([]);
       expect(sheet.front).toEqual({
-        format: hasDesign ? 3 : 1,
+        format: 3,
         system: slug,
-        version: system.version,
-        ...(hasDesign && { edition: NEWEST_EDITION.number }),
         set: {},
       });
       expect([...sheet.rows.keys()]).toEqual(ids.filter((id) => !isPractice(system, id)));
@@ -79,7 +74,7 @@ describe.each(SYSTEMS.map((system, index) => [system.slug, index] as const))(
         expect(sheet.rows.get(id)?.answer).not.toBe("");
         expect(sheet.rows.get(id)?.how).toBe(system.estimates[id]?.formula);
       }
-      for (const id of hasDesign ? (["dataModel", "api"] as const) : slots)
+      for (const id of ["dataModel", "api"] as const)
         expect(sheet.slots.get(id)?.body.length).toBeGreaterThan(50);
     });
 
@@ -154,7 +149,7 @@ describe("unreadable input is reported with its line", () => {
       "another format",
       `${head.replace("worksheet: 1", "worksheet: 9")}${allSlots}`,
       1,
-      { rule: "front-matter-unknown-format", params: { current: 3, older: [1, 2] } },
+      { rule: "front-matter-unknown-format", params: { current: 3 } },
     ],
     [
       "no system",
@@ -200,7 +195,10 @@ describe("unreadable input is reported with its line", () => {
       { rule: "file-too-large", params: { maxBytes: MAX_WORKSHEET_BYTES } },
     ],
   ])("%s", (_, text, line, problem) => {
-    const { problems } = parseWorksheet(text);
+    // These fragments have no design.
+    const problems = parseWorksheet(text).problems.filter(
+      ({ rule }) => rule !== "sheet-heading-missing",
+    );
     expect(problems.filter(({ rule }) => rule === problem.rule)).toMatchObject([
       { ...problem, line },
     ]);
@@ -211,7 +209,9 @@ describe("unreadable input is reported with its line", () => {
     const rows = Array.from({ length: 2500 }, (_, index) => `| \`r${index}\` | 1 |`).join("\n");
     const { rows: read, problems } = parseWorksheet(`${head}${allSlots}\n${table}${rows}`);
     expect(read.size).toBe(2000);
-    expect(problems.at(-1)).toMatchObject({ rule: "too-many-rows", params: { max: 2000 } });
+    expect(problems).toContainEqual(
+      expect.objectContaining({ rule: "too-many-rows", params: { max: 2000 } }),
+    );
   });
 
   test("a fence inside an answer does not end it", () => {

@@ -1,15 +1,10 @@
 import { otherFormat } from "./decode-worksheet.ts";
+import { linesOf } from "./lines-of.ts";
 import { type DesignParts, readDesignParts } from "./read-design-parts.ts";
 import { readFrontMatter } from "./read-front-matter.ts";
 import { readRows, type WorksheetRow } from "./read-rows.ts";
 import { readSlots, type WorksheetSlot } from "./read-slots.ts";
-import {
-  DIAGRAM_FORMAT,
-  type FrontMatter,
-  MAX_WORKSHEET_BYTES,
-  SLOT_IDS,
-  type SlotId,
-} from "./slots.ts";
+import { type FrontMatter, MAX_WORKSHEET_BYTES, type SlotId } from "./slots.ts";
 import { type Block, splitBlocks } from "./split-blocks.ts";
 import type { Report, WorksheetProblem } from "./worksheet-problem.ts";
 
@@ -18,7 +13,7 @@ export interface Worksheet {
   readonly front: FrontMatter | undefined;
   readonly rows: ReadonlyMap<string, WorksheetRow>;
   readonly slots: ReadonlyMap<SlotId, WorksheetSlot>;
-  /** Undefined for the old single-diagram format. */
+  /** Undefined if the file is not text of a worksheet at all. */
   readonly design?: DesignParts;
   /** Sorted by line. Parsing never throws, so one broken slot leaves the others readable. */
   readonly problems: readonly WorksheetProblem[];
@@ -26,9 +21,6 @@ export interface Worksheet {
 
 /** Maximum number of problems to report. It limits the output for a file that is not a worksheet at all. */
 const MAX_PROBLEMS = 200;
-/** Characters that word processors and web pages leave in pasted text. */
-const INVISIBLE = /[\uFEFF\u200B\u2060\u00AD]/g;
-const ODD_SPACE = /[\u00A0\u2000-\u200A\u202F\u3000]/g;
 
 /** Reads a worksheet, blank or filled, as it was rendered or as editors and formatters leave it. */
 export function parseWorksheet(text: string): Worksheet {
@@ -57,25 +49,21 @@ export function parseWithBlocks(text: string): { worksheet: Worksheet; blocks: r
   const lines = linesOf(text);
   const { front, next } = readFrontMatter(lines, report);
   const all = splitBlocks(lines, next, report);
-  const { design, rest } =
-    front !== undefined && front.format !== DIAGRAM_FORMAT
-      ? readDesignParts(all)
-      : { design: undefined, rest: all };
+  const { design, rest } = readDesignParts(all);
   const rows = readRows(rest, report);
-  const wanted = design === undefined ? SLOT_IDS : (["dataModel", "api"] as const);
   const slots = readSlots(rest, report);
-  for (const id of wanted)
+  for (const id of ["dataModel", "api"] as const)
     if (!slots.has(id)) report(lines.length, { rule: "slot-missing", params: { slot: id } });
   for (const name of ["boxes", "requests"] as const)
-    if (design?.[name].length === 0)
+    if (design[name].length === 0)
       report(lines.length, { rule: "sheet-heading-missing", params: { heading: name } }, "warning");
   problems.sort((a, b) => a.line - b.line);
-  const worksheet = { front, rows, slots, problems, ...(design !== undefined && { design }) };
+  const worksheet = { front, rows, slots, problems, design };
   return { worksheet, blocks: all };
 }
 
 /** Parses a design file by a problem's author. It has only some of a worksheet's sections. */
-export function parseDesignFile(text: string): Worksheet {
+export function parseDesignFile(text: string): Required<Worksheet> {
   const { design, rest } = readDesignParts(splitBlocks(linesOf(text), 0, () => {}));
   return {
     front: undefined,
@@ -84,12 +72,4 @@ export function parseDesignFile(text: string): Worksheet {
     design,
     problems: [],
   };
-}
-
-/** Splits a text into lines, removes invisible characters, and normalizes unusual spaces. */
-export function linesOf(text: string): string[] {
-  return text
-    .replace(INVISIBLE, "")
-    .replace(ODD_SPACE, " ")
-    .split(/\r\n|\r|\n/);
 }

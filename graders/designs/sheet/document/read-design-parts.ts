@@ -22,11 +22,6 @@ export interface DesignParts {
    */
   readonly overlong?: readonly number[];
   /**
-   * Numbers of the lines to interpret as kata 0.7.0 did, that is, without the words that it
-   * dropped. The parser never sets this; only `review/verdict` does.
-   */
-  readonly asReleased?: ReadonlySet<number>;
-  /**
    * The unreadable lines that `review/verdict` has replaced by placeholders, so that it can
    * judge the rest of the design.
    */
@@ -91,7 +86,7 @@ export function readDesignParts(blocks: readonly Block[]): { design: DesignParts
   const underDesign = new Set(blocksOf("design").filter(({ kind }) => kind === "text"));
   const outside = blocks
     .filter(({ kind, line }) => kind === "text" && !read.has(line))
-    .filter((block) => !underDesign.has(block))
+    .filter((block) => !underDesign.has(block) && blockText(block).trim() !== "")
     .flatMap(linesOf);
   const unreadFences = blocks.filter(
     (it) => it.kind === "fence" && !linesOf(it).some(({ line }) => read.has(line)),
@@ -161,5 +156,7 @@ function overlongIn({ line, lines, skipped }: Block, matters: RegExp): number[] 
 }
 
 function linesOf({ line, lines }: Block): NumberedLine[] {
-  return lines.flatMap((text, at) => (text.length > MAX_LENGTH ? [] : { text, line: line + at }));
+  return lines
+    .map((text, at) => ({ text, line: line + at }))
+    .filter(({ text }) => text.length <= MAX_LENGTH);
 }

@@ -4,7 +4,7 @@ import { setField } from "./front-matter-fields.ts";
 import { readFrontMatter } from "./read-front-matter.ts";
 
 const REQUIRED = "kata-worksheet: 3\nsystem: url-shortener\nversion: 4\n";
-const FRONT = { format: 3, system: "url-shortener", version: 4, set: {} };
+const FRONT = { format: 3, system: "url-shortener", set: {} };
 
 function read(fields: string) {
   const said: string[] = [];
@@ -14,22 +14,28 @@ function read(fields: string) {
 }
 
 test.for([
-  "Edition: 2",
-  "EDITION:2",
-  "edition : 2",
-  "  edition: 2",
-  "set: {}\n edition: 2",
-  '"edition": "2"',
-  "edition: “2”",
-  "edition： 2",
-  "edition = 2",
-  "edition: 2.0",
-  "edition: 2 # for week 3",
-  "edition: 2\nEdition: '2'",
-  "# Mine\ntags:\n  - interviews\n- edition\nauthor: Ada\nedition: 2",
-])("%j is the second edition", (fields) => {
-  expect(read(REQUIRED + fields)).toEqual({ front: { ...FRONT, edition: 2 }, said: [] });
+  "Repairs-by-kata: 2",
+  "REPAIRS-BY-KATA:2",
+  "repairs-by-kata : 2",
+  "  repairs-by-kata: 2",
+  "set: {}\n repairs-by-kata: 2",
+  '"repairs-by-kata": "2"',
+  "repairs-by-kata: “2”",
+  "repairs-by-kata： 2",
+  "repairs-by-kata = 2",
+  "repairs-by-kata: 2 # for week 3",
+  "repairs-by-kata: 2\nRepairs-by-kata: '2'",
+  "# Mine\ntags:\n  - interviews\n- partial\nauthor: Ada\nrepairs-by-kata: 2",
+])("%j counts two repairs", (fields) => {
+  expect(read(REQUIRED + fields)).toEqual({ front: { ...FRONT, repairsByKata: 2 }, said: [] });
 });
+
+test.for(["edition: 4", "Edition: two", "edition: 1\nedition: 2"])(
+  "a stored %j is ignored without a remark",
+  (fields) => {
+    expect(read(REQUIRED + fields)).toEqual({ front: FRONT, said: [] });
+  },
+);
 
 test.for<[string, object]>([
   ["Skipped: Estimates", { areEstimatesSkipped: true }],
@@ -41,7 +47,7 @@ test.for<[string, object]>([
   ['set: { "dau": "5M", size = 1 KB }', { set: { dau: "5M", size: "1 KB" } }],
   ["set: {dau: 5,000,000,size: 1 KB}", { set: { dau: "5,000,000", size: "1 KB" } }],
   ["set:\n  dau: 5M # half\n  version: 7", { set: { dau: "5M", version: "7" } }],
-  ['set: {\n  dau: "5M",\n}\nedition: 2', { set: { dau: "5M" }, edition: 2 }],
+  ['set: {\n  dau: "5M",\n}\npartial: true', { set: { dau: "5M" }, isPartial: true }],
 ])("%j is read", ([fields, expected]) => {
   expect(read(REQUIRED + fields)).toEqual({ front: { ...FRONT, ...expected }, said: [] });
 });
@@ -52,11 +58,13 @@ test("the required fields may have capitals, spaces and quotes too", () => {
 });
 
 test.for<[string, string]>([
-  ["editon: 2", 'The line "editon: 2" of the front matter is ignored. Did you mean "edition:"?'],
-  ["edition 2", 'Did you mean "edition:"?'],
+  [
+    "partal: true",
+    'The line "partal: true" of the front matter is ignored. Did you mean "partial:"?',
+  ],
+  ["partial true", 'Did you mean "partial:"?'],
   ["dau: 5M", 'The line "dau: 5M" of the front matter is ignored.'],
-  ["edition: second", 'and not "second"'],
-  ["Edition: 2\nedition: 1", 'both "edition: 1" and "Edition: 2"'],
+  ["Partial: yes\npartial: no", 'both "partial: no" and "Partial: yes"'],
   ["set: {}\nset: { dau: 5M }", 'both "set: {}" and "set: { dau: 5M }"'],
   ["set: dau 5M", '"dau 5M"'],
   ["skipped: estimate", '"skipped: estimates"'],
@@ -67,8 +75,8 @@ test.for<[string, string]>([
 });
 
 test("a field that is set replaces every spelling of it", () => {
-  const sheet = "---\r\nEdition : 1\r\nset: {}\r\n edition: 3\r\n---\r\nEdition: mine\r\n";
-  expect(setField(sheet, "edition", "2")).toBe(
-    "---\r\nset: {}\r\nedition: 2\r\n---\r\nEdition: mine\r\n",
+  const sheet = "---\r\nPartial : no\r\nset: {}\r\n partial: no\r\n---\r\nPartial: mine\r\n";
+  expect(setField(sheet, "partial", "true")).toBe(
+    "---\r\nset: {}\r\npartial: true\r\n---\r\nPartial: mine\r\n",
   );
 });

@@ -1,17 +1,14 @@
 import { anyOf, wordList } from "../../../model/any-of.ts";
 import { suggest } from "../../../model/suggest.ts";
-import { storedEdition } from "../../task/editions/editions.ts";
 import type { Diagnostic } from "../../text/diagnostic.ts";
 import { FIELD_NAMES, type FrontMatterField, splitFrontMatter } from "./front-matter-fields.ts";
 import {
-  DIAGRAM_FORMAT,
-  ENGLISH_FORMAT,
+  FORMAT,
   type FrontMatter,
   PARTIAL_FIELD,
   REPAIRS_FIELD,
   SKIPPED_FIELD,
   STAGE_FIELD,
-  TYPED_FORMAT,
 } from "./slots.ts";
 import type { Report } from "./worksheet-problem.ts";
 
@@ -25,10 +22,11 @@ const PAIR_VALUE = anyOf([/"[^"\n]*"/, /'[^'\n]*'/, BARE_VALUE]);
 /** A `name: value` pair. */
 const PAIR = new RegExp(String.raw`${PAIR_NAME}\s*[:=]\s*(${PAIR_VALUE})`, "g");
 
-/** Fields that users and note-taking apps add. They are ignored without a warning. */
+/** Fields that users and note-taking apps add, and those that only earlier releases wrote. They are ignored without a warning. */
 const OWN_FIELDS = new Set(
   wordList(`
     title name author student email date created modified updated tags aliases cssclasses status
+    edition
   `),
 );
 
@@ -60,13 +58,12 @@ export function readFrontMatter(
     valueOf("system")
       ?.toLowerCase()
       .replaceAll(/[\s_]+/g, "-") ?? "";
-  const version = Number(valueOf("version"));
-  if (format !== DIAGRAM_FORMAT && format !== ENGLISH_FORMAT && format !== TYPED_FORMAT) {
-    const params = { current: TYPED_FORMAT, older: [DIAGRAM_FORMAT, ENGLISH_FORMAT] };
+  if (!Number.isInteger(format) || format < 1 || format > FORMAT) {
+    const params = { current: FORMAT };
     report(first + 1, { rule: "front-matter-unknown-format", params });
     return { front: undefined, next };
   }
-  if (system === "" || !Number.isInteger(version)) {
+  if (system === "") {
     report(first + 1, { rule: "front-matter-without-system" });
     return { front: undefined, next };
   }
@@ -79,7 +76,6 @@ export function readFrontMatter(
     });
     return undefined;
   };
-  const edition = readEdition(valueOf("edition") ?? "1", warn);
   const skipped = optional(SKIPPED_FIELD, /^estimates$/i, "estimates");
   const partial = optional(PARTIAL_FIELD, /^(?:true|false|yes|no)$/i, "true");
   const repairs = Number(optional(REPAIRS_FIELD, /^\d{1,6}$/, "2") ?? 0);
@@ -90,14 +86,12 @@ export function readFrontMatter(
   const front: FrontMatter = {
     format,
     system,
-    version,
-    ...storedEdition(edition),
     set: readSet(fields.get("set")?.value ?? "", warn),
     ...(skipped !== undefined && { areEstimatesSkipped: true }),
     ...((partial === "true" || partial === "yes") && { isPartial: true }),
     ...(stage !== undefined && { stage }),
     ...(repairs > 0 && { repairsByKata: repairs }),
-    ...(isShort && format !== DIAGRAM_FORMAT && { hasKeyEstimates: true }),
+    ...(isShort && { hasKeyEstimates: true }),
   };
   for (const warning of warnings) report(first + 1, warning, "warning");
   return { front, next };
@@ -126,12 +120,6 @@ function fieldsInUse(
       });
   }
   return used;
-}
-
-function readEdition(written: string, warn: Warn): number {
-  if (/^[1-9]\d{0,5}(?:\.0)?$/.test(written)) return Number(written);
-  warn({ rule: "edition-unreadable", params: { written: shown(written) } });
-  return 1;
 }
 
 /** Parses the `set` field: `{ a: "1", b: "2" }` on one or more lines, or one indented line per pair. */

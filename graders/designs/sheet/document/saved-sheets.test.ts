@@ -8,18 +8,29 @@ import { loadSystem } from "../../authoring/open/load-system.ts";
 import { createVariant } from "../../task/variant.ts";
 import { parseWorksheet } from "./parse-worksheet.ts";
 
-const system = loadSystem(PACKAGE_ROOT, "twitter");
+const twitter = loadSystem(PACKAGE_ROOT, "twitter");
+const { deleted } = twitter.design.followUpQuestions;
+/** Twitter with a question to tick, as a pack's problem may have. */
+const system = {
+  ...twitter,
+  design: {
+    ...twitter.design,
+    questions: { deleted: deleted! },
+    answer: twitter.design.answer.replace(
+      "## The numbers that matter",
+      "## Questions\n\ndeleted: a\n\n$&",
+    ),
+  },
+};
 const request = {
   variant: createVariant(system),
   prefix: "decimal",
   hints: false,
   katas: [],
 } as const;
-const FULL = renderMarkdown({ ...request, audience: "answers", edition: 3 });
-const BLANK = renderMarkdown({ ...request, audience: "candidate", edition: 3 });
-const WITHOUT_TICKS = renderMarkdown({ ...request, audience: "answers" });
-const grade = (text: string) =>
-  gradeWorksheet(system, parseWorksheet(text), { hints: false, threshold: 60 });
+const FULL = renderMarkdown({ ...request, audience: "answers" });
+const BLANK = renderMarkdown({ ...request, audience: "candidate" });
+const grade = (text: string) => gradeWorksheet(system, parseWorksheet(text), { threshold: 60 });
 
 test.each(SAVED_FORMS)("%s give the same report, line numbers included", (_, from, to) => {
   for (const sheet of [FULL, BLANK]) {
@@ -47,8 +58,7 @@ test.each([
   ["Read the feed\n", "#### Cache first"],
   ["sequenceDiagram", `%% ${"word ".repeat(500)}`],
 ])("note %# below %j costs nothing", (place, note) => {
-  for (const sheet of [FULL, WITHOUT_TICKS])
-    expect(grade(sheet.replace(place, `$&\n\n${note}\n`)).total.points).toBe(100);
+  expect(grade(FULL.replace(place, `$&\n\n${note}\n`)).total.points).toBe(100);
 });
 
 test("an unclosed API block ends where the design starts", () => {

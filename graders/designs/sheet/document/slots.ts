@@ -1,6 +1,5 @@
 /** The worksheet syntax, shared by rendering and parse-worksheet.ts so that a rendered worksheet can be read back. */
 import { MAX_BYTES } from "../../../model/input-limits.ts";
-import { storedEdition } from "../../task/editions/editions.ts";
 
 /** A worksheet's text slots in order, each with the info string of its fence. */
 export const SLOTS = {
@@ -39,10 +38,10 @@ export function sectionOf(line: string): string | undefined {
     : undefined;
 }
 
-/** The worksheet formats: a single diagram (1), steps in English (2), and typed steps (3). */
-export const DIAGRAM_FORMAT = 1;
-export const ENGLISH_FORMAT = 2;
-export const TYPED_FORMAT = 3;
+/** The format of new worksheets. `migrateSheet` converts earlier ones. */
+export const FORMAT = 3;
+/** The first format, whose design was one flowchart, in the slot `diagram`. */
+export const FLOWCHART_FORMAT = 1;
 export const MAX_WORKSHEET_BYTES: number = MAX_BYTES.worksheet;
 export const MAX_ROWS = 2000;
 
@@ -86,11 +85,8 @@ export function splitRow(line: string): string[] | undefined {
 }
 
 export interface FrontMatter {
-  readonly format: typeof DIAGRAM_FORMAT | typeof ENGLISH_FORMAT | typeof TYPED_FORMAT;
+  readonly format: number;
   readonly system: string;
-  readonly version: number;
-  /** The edition of the grading rules that the worksheet was started with. Undefined means edition 1. */
-  readonly edition?: number;
   readonly set: Readonly<Record<string, string>>;
   /**
    * Whether the worksheet asks only for the key estimates, as in a mock interview. Its front
@@ -112,22 +108,13 @@ export const STAGE_FIELD = "walk-through-stage";
 export const PARTIAL_FIELD = "partial";
 export const REPAIRS_FIELD = "repairs-by-kata";
 
-export function writeFrontMatter({
-  format,
-  system,
-  version,
-  edition = 1,
-  set,
-}: FrontMatter): string {
+export function writeFrontMatter({ system, set }: Pick<FrontMatter, "system" | "set">): string {
   const pairs = Object.entries(set).map(([name, value]) => `${name}: ${JSON.stringify(value)}`);
   return [
     "---",
-    `kata-worksheet: ${format}`,
+    `kata-worksheet: ${FORMAT}`,
     `system: ${system}`,
-    `version: ${version}`,
-
     `set: ${pairs.length === 0 ? "{}" : `{ ${pairs.join(", ")} }`}`,
-    ...(storedEdition(edition).edition === undefined ? [] : [`edition: ${edition}`]),
     "---",
   ].join("\n");
 }

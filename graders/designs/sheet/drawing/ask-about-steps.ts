@@ -9,31 +9,18 @@ import type { Proposals } from "./propose/proposals.ts";
 import type { ReadLabel } from "./read-labels.ts";
 import type { LabeledCall } from "./timed-calls.ts";
 
-const MAX_SUGGESTIONS = 2;
-
 /**
- * Asks the user about the first ambiguous words in a step's label. If the label still yields steps, because kata
- * 0.7.0 accepted it by ignoring those words, this only adds a remark that suggests phrases.
+ * Asks the user about the first ambiguous words in a step's label.
  */
 export function askAboutAmbiguity(
-  { call, steps, ambiguity }: LabeledCall,
+  { call, ambiguity }: LabeledCall,
   { reading, around }: ReadLabel,
-  { notes, proposals }: PathContext,
+  { proposals }: PathContext,
 ): void {
   if (ambiguity === undefined) return;
   const ambiguities = reading.ambiguities.length > 0 ? reading.ambiguities : [ambiguity];
   const readings = offerReadings(call.text, { ...reading, ambiguities }, around);
-  if (steps === undefined) return proposals.addStep(call, ambiguity, readings);
-  // Skip the last interpretation. It treats the words as a comment, which is how they are already read.
-  const phrases = readings
-    .slice(0, -1)
-    .slice(0, MAX_SUGGESTIONS)
-    .map(({ answer }) => answer);
-  notes.remarks.push({
-    line: call.line,
-    rule: "phrase-suggested",
-    params: { phrases, words: ambiguity.words },
-  });
+  proposals.addStep(call, ambiguity, readings);
 }
 
 /** Asks whether a plain call is meant as a required step that its request lacks, such as `hold` or `work resize`. */

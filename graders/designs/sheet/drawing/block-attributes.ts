@@ -1,10 +1,7 @@
-import { KEEPS_RELEASED_GRADES } from "../../task/editions/behavior-changes.ts";
-import { isInForce } from "../../task/editions/editions.ts";
 import { phraseAt } from "../reader/match-phrase.ts";
 import { tidyText, tokenize } from "../reader/tokenize.ts";
 import type { Pairs } from "../reader/brackets.ts";
 import type { Call } from "./call.ts";
-import type { PathContext } from "./path-context.ts";
 import type { Frame } from "./read-sequence.ts";
 
 /** The attributes that a block's label can give to all of its steps. */
@@ -40,18 +37,10 @@ export function blockAttributes({ keyword, label }: Frame): Pairs {
  * Returns the attributes that a call inherits from its enclosing blocks. An `after` delay is
  * not applied again to a call that an already delayed call triggers.
  */
-export function attributesOfBlocks(
-  call: Call,
-  earlier: readonly Call[],
-  { assignment, asReleased, newlyRead }: PathContext,
-): Record<string, string> {
+export function attributesOfBlocks(call: Call, earlier: readonly Call[]): Record<string, string> {
   const attributes: Record<string, string> = {};
   for (const frame of call.frames) {
     const pairs = blockAttributes(frame);
-    const isNew = pairs.length > 0 && isInForce(KEEPS_RELEASED_GRADES, assignment.edition);
-    if (isNew && newlyRead.every(({ line }) => line !== frame.line))
-      newlyRead.push({ line: frame.line, words: frame.label });
-    if (asReleased.has(frame.line)) continue;
     const first = earlier.find(
       (it) => it.line > frame.line && (it.from === call.from || it.to === call.from),
     );
@@ -62,10 +51,6 @@ export function attributesOfBlocks(
 }
 
 /** Whether a block only delays its steps, and so does not make them optional. */
-export function isDelayBlock(frame: Frame, { asReleased }: PathContext): boolean {
-  return (
-    frame.keyword === "opt" &&
-    !asReleased.has(frame.line) &&
-    new Map(blockAttributes(frame)).has("after")
-  );
+export function isDelayBlock(frame: Frame): boolean {
+  return frame.keyword === "opt" && new Map(blockAttributes(frame)).has("after");
 }

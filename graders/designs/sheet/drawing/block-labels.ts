@@ -71,3 +71,8 @@ function periodOf(label = ""): number {
   const period = /^every +(.+)/.exec(label)?.[1] ?? "";
   return durationSeconds(period) ?? durationSeconds(`1 ${period}`) ?? 0;
 }
+
+/** Whether a block runs only after a cache miss. */
+export function isMissBlock(frame: Frame): boolean {
+  return labelOf(frame) === "miss";
+}

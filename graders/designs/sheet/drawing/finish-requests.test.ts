@@ -32,19 +32,15 @@ test.each<[string, string, string, ExpectedFinding[]]>([
     `${WEBHOOK} + write ledger`,
     [],
   ],
-  [
-    "the webhook lacks the step too",
-    CHARGE,
-    WEBHOOK,
-    [{ ...fails("ask-stand-in"), isQuestion: true }],
-  ],
+  ["the webhook lacks the step too", CHARGE, WEBHOOK, MISSING],
   ["nobody calls the provider, so no webhook comes", ACCEPT, `${WEBHOOK} + write ledger`, MISSING],
   ["a worker polls for the row", ACCEPT, POLL, []],
   ["the worker passes the row over", ACCEPT.replace("pending", "done"), POLL, MISSING],
 ])("%s", (_, pay, jobs, expected) => {
-  const verdict = judgeChanged("payments", { requests: { pay }, jobs }, 3);
+  const verdict = judgeChanged("payments", { requests: { pay }, jobs });
   expect(findingsIn(verdict, "request.pay")).toMatchObject(expected);
-  if (expected.length === 0) expect(findingsIn(verdict, "crash")).toEqual([]);
+  if (expected.length > 0) return;
+  expect(findingsIn(verdict, "crash").filter(({ isQuestion }) => !isQuestion)).toEqual([]);
 });
 
 test("the report lists a job that finishes a request only with that request", () => {

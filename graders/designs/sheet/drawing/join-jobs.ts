@@ -7,13 +7,9 @@ const MAX_JOINED_STEPS = 400;
 /**
  * Merges each queue consumer or outbox relay into the requests that produce its input. If the design problem
  * requires one of the job's steps in particular requests, the job is merged into those requests only.
- * @param countsDeadlines whether to also merge the job into a request that has a deadline for one of the job's steps
+ * It is also merged into a request that has a deadline for one of its steps.
  */
-export function joinJobs(
-  paths: readonly Path[],
-  requests: DesignTask["requests"],
-  countsDeadlines = false,
-): Path[] {
+export function joinJobs(paths: readonly Path[], requests: DesignTask["requests"]): Path[] {
   let all = [...paths];
   for (let round = 0; round < MAX_ROUNDS; round += 1) {
     for (const job of all.filter(({ request }) => request === undefined)) {
@@ -21,9 +17,7 @@ export function joinJobs(
         (path) => path.request !== undefined && feederOf(path, job) !== undefined,
       );
       const asking = feeding.filter(({ request = "" }) => asksFor(requests[request], job));
-      const waiting = feeding.filter(
-        ({ request = "" }) => countsDeadlines && hasDeadlineIn(requests[request], job),
-      );
+      const waiting = feeding.filter(({ request = "" }) => hasDeadlineIn(requests[request], job));
       const chosen = asking.length > 0 ? [...asking, ...waiting] : feeding;
       if (chosen.length === 0) continue;
       all = all.flatMap((path) =>

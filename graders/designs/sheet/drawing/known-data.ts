@@ -16,8 +16,5 @@ export function knownData(
     })),
     ...data.map(([name]) => ({ name, columns: [] })),
     { name: "outbox", columns: [], isSynonym: true },
-    ...data.flatMap(([, { synonyms }]) =>
-      synonyms.map((name) => ({ name: dataName(name), columns: [], isSynonym: true })),
-    ),
   ];
 }

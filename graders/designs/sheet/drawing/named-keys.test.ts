@@ -45,15 +45,15 @@ test.for([
 });
 
 test.for([
-  ["[allNights=by-night]", "write bookings with idempotency key intentKey []"],
-  ["[allNights=by-night]", "write bookings with the client's idempotency key in intentKey []"],
-  ["[allNights=by-night]", "bookings [key=by:intentKey]"],
-  ["[allNights=by-night, key=by:roomTypeID]", "write bookings [key=by:intentKey]"],
+  ["[]", "write bookings with idempotency key intentKey []"],
+  ["[]", "write bookings with the client's idempotency key in intentKey []"],
+  ["[]", "bookings [key=by:intentKey]"],
+  ["[key=by:roomTypeID]", "write bookings [key=by:intentKey]"],
 ])("the API's key is known from `write inventory %s + %s`", ([attributes, write]) => {
   const edits: [string, string][] = [
     ["{idempotencyKey,", "{intentKey,"],
     ["idempotencyKey unique)", "intentKey unique)"],
-    ["[allNights=by-night] + write bookings [key=caller]", `${attributes} + ${write}`],
+    [" + write bookings [key=caller]", ` ${attributes} + ${write}`],
   ];
   const { design } = gradeEdited("hotel-booking", { edits }, { skipsIncidents: true });
   const findings = design!.checks.flatMap(({ faults }) => faults);

@@ -2,26 +2,24 @@ import { expect, test } from "vitest";
 import { judgeChanged } from "../../../fixtures/design-sheet.ts";
 import { judgeToy, toySheet } from "../../../fixtures/toy-design.ts";
 import { withEdits } from "../../design/open-question.ts";
-import { editionNumbered } from "../../task/editions/editions.ts";
 import { readBoxes } from "./read-boxes.ts";
 
-function read(cell: string, edition = 3) {
+function read(cell: string) {
   const notes = { problems: [], remarks: [] };
   const lines = [{ line: 1, text: `| Thing | ${cell} |` }];
-  return { ...readBoxes(lines, notes, undefined, editionNumbered(edition))[0]!, ...notes };
+  return { ...readBoxes(lines, notes, undefined)[0]!, ...notes };
 }
 
 test.for([
   ["Neo4j", "kv"],
   ["Temporal", "queue"],
   ["Airflow DAGs", "worker"],
-] as const)("%s is read as %s in every edition, and the report says so", ([product, kind]) => {
-  for (const edition of [1, 2, 3])
-    expect(read(product, edition)).toMatchObject({
-      kind,
-      problems: [],
-      remarks: [{ rule: "box-kind-read-as", params: { product, kind } }],
-    });
+] as const)("%s is read as %s, and the report says so", ([product, kind]) => {
+  expect(read(product)).toMatchObject({
+    kind,
+    problems: [],
+    remarks: [{ rule: "box-kind-read-as", params: { product, kind } }],
+  });
 });
 
 test.for([
@@ -39,7 +37,7 @@ test.for([
   ["vector database", "vector"],
   ["vector (Postgres)", "vector"],
 ] as const)("%s is %s without a remark", ([cell, kind]) => {
-  expect(read(cell, 3)).toMatchObject({ kind, problems: [], remarks: [] });
+  expect(read(cell)).toMatchObject({ kind, problems: [], remarks: [] });
 });
 
 test.for([
@@ -47,7 +45,7 @@ test.for([
   ["Kafka Streams", "worker"],
   ["Elastic Beanstalk", "service"],
 ] as const)("%s is %s", ([product, kind]) => {
-  expect(read(product, 3).kind).toBe(kind);
+  expect(read(product).kind).toBe(kind);
 });
 
 test.for([

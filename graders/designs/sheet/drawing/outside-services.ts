@@ -1,11 +1,6 @@
 import type { Box, Step } from "../../design/design.ts";
 import type { Assignment } from "../../task/assignment.ts";
 import type { DesignTask } from "../../task/design-parts.ts";
-import {
-  BARE_CALL_MATCHES_SERVICE,
-  PUSH_PROVIDER_PUSHES,
-} from "../../task/editions/behavior-changes.ts";
-import { isInForce } from "../../task/editions/editions.ts";
 import { defaultProviderIn, providersIn } from "../../task/providers.ts";
 import { includesName } from "../../text/names.ts";
 import type { TypedStep } from "./typed-steps.ts";
@@ -22,8 +17,8 @@ const SERVICES = [
 const namesOf = ({ name, product = "" }: Box): string => `${name} ${product}`;
 
 /** Reads a bare `call` as `call other` if its target box offers a different service than the design problem's provider. */
-export function withCallee(step: TypedStep, to: Box, { task, edition }: Assignment): TypedStep {
-  if (step.isBareCall !== true || !isInForce(BARE_CALL_MATCHES_SERVICE, edition)) return step;
+export function withCallee(step: TypedStep, to: Box, { task }: Assignment): TypedStep {
+  if (step.isBareCall !== true) return step;
   const label = providersIn(task).get(defaultProviderIn(task) ?? "")?.label ?? "";
   const wanted = SERVICES.find((it) => it.test(label));
   const offered = SERVICES.filter((it) => it.test(namesOf(to)));
@@ -55,12 +50,12 @@ export function providerOf(box: Box, task: DesignTask): string | undefined {
 }
 
 /** If a request calls a push provider but has no push step, adds the provider's push to the client. */
-export function withProviderPush(steps: Step[], { edition }: Assignment): Step[] {
+export function withProviderPush(steps: Step[]): Step[] {
   const client = steps.find(({ from }) => from.kind === "client")?.from;
   const call = steps.find(
     ({ verb, to }) => verb === "pass" && to.kind === "external" && PUSH.test(namesOf(to)),
   );
-  if (!call || !client || !isInForce(PUSH_PROVIDER_PUSHES, edition)) return steps;
+  if (!call || !client) return steps;
   if (steps.some(({ verb }) => verb === "push")) return steps;
   const arrow = { from: call.to, to: client, parent: call, isHandOff: true, isBeforeReply: false };
   const push: Step = { ...call, ...arrow, verb: "push", attributes: {} };

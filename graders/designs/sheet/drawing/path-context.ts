@@ -1,4 +1,3 @@
-import type { Design } from "../../design/design.ts";
 import type { Call } from "./call.ts";
 import type { Proposals } from "./propose/proposals.ts";
 import type { Notes } from "./read-boxes.ts";
@@ -12,5 +11,4 @@ export interface PathContext extends StepContext {
   readonly labels: ReadonlyMap<Call, ReadLabel>;
   /** The steps of all background jobs, such as `work resize`. A job may perform a step that the request requires. */
   readonly jobSteps: readonly string[];
-  readonly newlyRead: NonNullable<Design["newlyRead"]>[number][];
 }

@@ -8,10 +8,10 @@ const TICKED = /^\s*(?:[-*+]\s*)?\\?\[\s*[^\]\s]\s*\\?\]\s*\W*([a-fz])?\b/i;
 const TYPED = /^\W*(\w+)\W*:\W*([a-fz](?:\s*(?:,|and|or|\+)\s*[a-fz])*)\b(?!\s+\w)/i;
 
 /** Reads the letters of the ticked answers under each question's heading. Also accepts `Answer: b` and `<question>: b`. */
-export function readAnswers(
+function readAnswers(
   lines: readonly NumberedLine[],
   ids: readonly string[],
-  problems: DesignNote[],
+  remarks: DesignNote[],
 ): Design["answers"] {
   const answers = new Map<string, { line: number; letters: string[] }>();
   const idOf = (word: string | undefined): string | undefined =>
@@ -27,7 +27,7 @@ export function readAnswers(
     const letters =
       (ticked?.[1] ?? (isTyped ? typed : "")).toLowerCase().match(/\b[a-fz]\b/g) ?? [];
     if (ticked !== null && (id === undefined || letters.length === 0))
-      problems.push({ line, rule: "tick-without-question" });
+      remarks.push({ line, rule: "tick-without-question" });
     if (id === undefined) continue;
     const before = answers.get(id) ?? { line, letters: [] };
     answers.set(id, {
@@ -48,7 +48,7 @@ export function readWrappedAnswers(
   ids: readonly string[],
   notes: Notes,
 ): Design["answers"] {
-  const answers = new Map(readAnswers(lines, ids, notes.problems));
+  const answers = new Map(readAnswers(lines, ids, notes.remarks));
   const passage = new Passage(lines);
   for (const { 0: paragraph, index: start } of passage.text.matchAll(/[^•¶]+./g)) {
     const isPrinted = /^ *(?:#|\w? +[a-fz]\. )/.test(paragraph);

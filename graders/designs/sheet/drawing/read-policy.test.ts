@@ -19,7 +19,6 @@ test.for([
   ["policy: shed=60", "policy-value-unknown"],
   ["policy: retries=1, retries=2", "attribute-repeated"],
   ["policy: retries=1\n**Policy:** retries=2", "attribute-repeated"],
-] as const)("%s is a problem from the third edition on", ([boxes, rule]) => {
+] as const)("%s is a problem", ([boxes, rule]) => {
   expect(gradeChanged("twitter", { boxes }).design!.problems).toMatchObject([{ rule }]);
-  expect(gradeChanged("twitter", { boxes }, { edition: 2 }).design!.problems).toEqual([]);
 });

@@ -1,38 +1,22 @@
 import type { Assignment } from "../../task/assignment.ts";
-import { KEEPS_RELEASED_GRADES } from "../../task/editions/behavior-changes.ts";
-import { isInForce } from "../../task/editions/editions.ts";
-import { isSameName } from "../../text/names.ts";
 import type { Ambiguity } from "../reader/reading.ts";
-import { isAccess } from "../reader/verb-table.ts";
-import { attributeProblem } from "./attribute-problem.ts";
 import type { Call } from "./call.ts";
 import { messageOf, type ReadLabel } from "./read-labels.ts";
-import { releasedSteps } from "./released-label.ts";
 import { type TypedStep, typedSteps } from "./typed-steps.ts";
 
-/** The result of reading a call's label under the rules of the worksheet's edition. */
+/** The result of reading a call's label. */
 export interface ReadSteps {
   /** Undefined while the label is ambiguous. */
   readonly steps: readonly TypedStep[] | undefined;
   readonly timing: ReadonlyMap<string, string>;
-  /**
-   * The label's ambiguous words. If `steps` is set too, they only cause advice, because kata
-   * 0.7.0 accepted the label by ignoring them.
-   */
+  /** The label's ambiguous words. */
   readonly ambiguity: Ambiguity | undefined;
-  /**
-   * Whether `steps` or `timing` depend on words that kata 0.7.0 ignored. Only true in the
-   * editions that 0.7.0 shipped with.
-   */
-  readonly isNewlyRead: boolean;
   /** Whether to read the label as a response if a caller is waiting for one, even if it seems to name an operation. */
   readonly mayBeReply: boolean;
 }
 
 export interface StepContext {
   readonly assignment: Assignment;
-  /** The lines to read as kata 0.7.0 did. */
-  readonly asReleased: ReadonlySet<number>;
   /** Whether a word names one of the user's tables or the design problem's data. */
   readonly isData: (name: string) => boolean;
   /** Whether the API has a caching header, which overrides a redirect's status. */
@@ -41,28 +25,7 @@ export interface StepContext {
 
 const NO_TIMING: ReadonlyMap<string, string> = new Map();
 
-export function readSteps(call: Call, label: ReadLabel, context: StepContext): ReadSteps {
-  const { assignment, asReleased, isData } = context;
-  const now = stepsNow(call, label, context);
-  if (!isInForce(KEEPS_RELEASED_GRADES, assignment.edition)) return now;
-  const released = releasedSteps(call, assignment, isData);
-  if (released === undefined) return { ...now, mayBeReply: true };
-  const isSame = now.steps !== undefined && now.timing.size === 0 && areSame(now.steps, released);
-  if (isSame) return { ...now, mayBeReply: false };
-  // kata 0.7.0 ignored these words. Use them only if they yield valid attributes, so that an
-  // old comment does not become an error.
-  const isNewlyRead = now.steps?.every((step) => isValid(step, assignment)) === true;
-  if (isNewlyRead && !asReleased.has(call.line)) return { ...now, isNewlyRead };
-  return {
-    steps: released,
-    timing: NO_TIMING,
-    ambiguity: now.ambiguity,
-    isNewlyRead,
-    mayBeReply: false,
-  };
-}
-
-function stepsNow(
+export function readSteps(
   call: Call,
   { reading }: ReadLabel,
   { assignment, hasCachingHeader }: StepContext,
@@ -90,32 +53,6 @@ function stepsNow(
     steps,
     timing: steps === undefined ? NO_TIMING : timing,
     ambiguity,
-    isNewlyRead: false,
     mayBeReply,
   };
-}
-
-function isValid({ attributes }: TypedStep, { system, task }: Assignment): boolean {
-  return Object.entries(attributes).every(
-    (pair) => attributeProblem(system.design ?? task, ...pair) === undefined,
-  );
-}
-
-function areSame(a: readonly TypedStep[], b: readonly TypedStep[]): boolean {
-  const attributesOf = ({ attributes }: TypedStep): string =>
-    Object.entries(attributes)
-      .map((pair) => pair.join("="))
-      .toSorted()
-      .join();
-  const hasName = ({ operation }: TypedStep): boolean =>
-    isAccess(operation) || operation === "call" || operation === "work";
-  return (
-    a.length === b.length &&
-    a.every((step, at) => {
-      const other = b[at] as TypedStep;
-      const isSameOperation =
-        step.operation === other.operation && (!hasName(step) || isSameName(step.name, other.name));
-      return isSameOperation && attributesOf(step) === attributesOf(other);
-    })
-  );
 }

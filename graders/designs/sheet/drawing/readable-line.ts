@@ -1,12 +1,9 @@
-import { isAccess } from "../reader/verb-table.ts";
 import { printPhrases } from "./print-phrase.ts";
 import { type MessagePart, messageIn, withLabel } from "./step-label.ts";
 
 /** Matches the start of a step's line: its two boxes and its arrow. Captures the second hyphen of a reply's arrow. */
 const ARROW = /^(?!\s*%%)[^:]*?-(-)?(?:>>?|\)|x)[^:]+:/;
 const BRACKETS = /\[(?:\w+=.*)?\]/;
-/** Besides reads and writes, the operations whose arrows cannot have free text. */
-const TYPED_OPERATIONS = new Set(["send", "call", "relay", "ack"]);
 
 /**
  * Rewrites a diagram line with phrases in place of its bracketed attributes. An attribute that has no
@@ -19,11 +16,7 @@ export function readableLine(line: string): string {
   const label = printPhrases(arrow[1] === undefined ? parts : parts.map(asReply));
   if (comment === "") return withLabel(line, label);
   if (label.endsWith("]")) return withLabel(line, `${label} ${comment}`);
-  const [operation = ""] = (parts[0]?.words ?? "").split(" ");
-  // If the arrow allows free text, start the comment with `[]` instead of `//`. Otherwise
-  // editions 1 to 4 would not count the whole phrase.
-  const mark = isAccess(operation) || TYPED_OPERATIONS.has(operation) ? "//" : "[]";
-  return withLabel(line, `${label} ${mark} ${comment}`);
+  return withLabel(line, `${label} // ${comment}`);
 }
 
 /** Renames a reply's `ttl` attribute to `browser`, since a reply's TTL is how long the browser caches it. */

@@ -20,7 +20,7 @@ export interface TypedStep {
 const STEP = new RegExp(`^([a-z]+)(?: +(${DATA_NAME}))?$`, "u");
 const BARE_NAME = new RegExp(`^${DATA_NAME}$`, "u");
 /** Whether the words are a call that names the arrow's own target: `call Stripe`. */
-export function callsTarget({ to }: Arrow, words: string): boolean {
+function callsTarget({ to }: Arrow, words: string): boolean {
   return words.startsWith("call ") && isSameName(words.slice("call ".length), to.name);
 }
 

@@ -1,5 +1,4 @@
 import { plainArrowsOf } from "./board-contents.ts";
-import { TYPED } from "./dialect.ts";
 import { withoutSketched } from "./edit-arrows.ts";
 import { insertBox } from "./insert-box.ts";
 import { lostOf } from "./keep-drawing.ts";
@@ -19,7 +18,7 @@ export function dropDirectArrows(before: string, after: string): string {
     if (findBox(readBoard(after), balancer)?.kind !== "balancer") continue;
     for (const direct of old)
       if (direct.to === to && now.some((it) => it.from === direct.from && it.to === balancer))
-        result = insertBox(result, direct, balancer, TYPED);
+        result = insertBox(result, direct, balancer);
   }
   return dropAbandonedArrows(before, result);
 }

@@ -1,6 +1,5 @@
 import { expect, test } from "vitest";
 import { addTypedData } from "./add-typed-data.ts";
-import { TYPED } from "./dialect.ts";
 import { tablesIn } from "./edit-tables.ts";
 import { readSketch } from "./sketch.ts";
 
@@ -9,7 +8,7 @@ const SHEET =
 
 test("a list of names and tables gives a row for each, and a table for those with columns", () => {
   const typed = "payments(id pk, key unique, index (account, at)), audit log; ledger(id pk, amount";
-  const text = addTypedData(SHEET, "DB", typed, TYPED);
+  const text = addTypedData(SHEET, "DB", typed);
   expect(readSketch(text).rows.map(({ name }) => name)).toEqual([
     "payments",
     "audit_log",
@@ -18,14 +17,14 @@ test("a list of names and tables gives a row for each, and a table for those wit
   expect(text).toContain(
     "payments(id pk, key unique, index (account, at))\nledger(id pk, amount)\n",
   );
-  expect(tablesIn(addTypedData(text, "DB", "ledger(id pk)", TYPED))).toHaveLength(2);
-  expect(addTypedData(SHEET, "DB", " , (x)", TYPED)).toBe(SHEET);
+  expect(tablesIn(addTypedData(text, "DB", "ledger(id pk)"))).toHaveLength(2);
+  expect(addTypedData(SHEET, "DB", " , (x)")).toBe(SHEET);
 });
 
 test("no table is overwritten by empty parentheses, or by another box's data of the same name", () => {
-  const text = addTypedData(`${SHEET}| Redis | cache |\n`, "DB", "links(id pk, url)", TYPED);
-  expect(addTypedData(text, "DB", "links()", TYPED)).toBe(text);
-  expect(addTypedData(text, "Redis", "links(id pk)", TYPED)).toContain(
+  const text = addTypedData(`${SHEET}| Redis | cache |\n`, "DB", "links(id pk, url)");
+  expect(addTypedData(text, "DB", "links()")).toBe(text);
+  expect(addTypedData(text, "Redis", "links(id pk)")).toContain(
     "links(id pk, url)\nlinks_copy(id pk)\n",
   );
 });

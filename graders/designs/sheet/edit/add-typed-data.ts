@@ -1,6 +1,5 @@
 import { dataName } from "../../text/data-name.ts";
 import { rowsIn } from "./board-contents.ts";
-import type { Dialect } from "./dialect.ts";
 import { addRows } from "./edit-rows.ts";
 import { findTable, writeTable } from "./edit-tables.ts";
 import { readBoard } from "./read-board.ts";
@@ -8,15 +7,15 @@ import { readBoard } from "./read-board.ts";
 const SEPARATORS = ",;，、";
 
 /** Adds the data that a user has listed for a box. A name with columns, such as `orders(id pk, total)`, also writes its table. */
-export function addTypedData(text: string, box: string, typed: string, dialect: Dialect): string {
+export function addTypedData(text: string, box: string, typed: string): string {
   let result = text;
   for (const item of splitOutsideParentheses(typed)) {
     const [words = ""] = item.split("(");
     const columns = item.slice(words.length).trim();
     const hasColumns = /[^()\s]/.test(columns);
     let name = dataName(words);
-    if (hasColumns && isTableOfAnother(result, box, name, dialect)) name += "_copy";
-    result = addRows(result, box, [name], dialect);
+    if (hasColumns && isTableOfAnother(result, box, name)) name += "_copy";
+    result = addRows(result, box, [name]);
     if (name === "" || !hasColumns) continue;
     result = writeTable(result, findTable(result, name)?.place, name + columns)?.text ?? result;
   }
@@ -24,10 +23,10 @@ export function addTypedData(text: string, box: string, typed: string, dialect: 
 }
 
 /** Whether a table with this name already describes another box's data, so that its columns must not be overwritten. */
-function isTableOfAnother(text: string, box: string, name: string, dialect: Dialect): boolean {
+function isTableOfAnother(text: string, box: string, name: string): boolean {
   const [board, table] = [readBoard(text), findTable(text, name)];
-  if (table === undefined || rowsIn(board, box, dialect).includes(name)) return false;
-  const rows = board.boxes.flatMap((other) => rowsIn(board, other.name, dialect));
+  if (table === undefined || rowsIn(board, box).includes(name)) return false;
+  const rows = board.boxes.flatMap((other) => rowsIn(board, other.name));
   return rows.some((row) => findTable(text, row)?.line === table.line);
 }
 

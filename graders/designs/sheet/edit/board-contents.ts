@@ -1,6 +1,6 @@
-import type { Dialect } from "./dialect.ts";
 import { type Board, findBox, type BoardStep } from "./read-board.ts";
 import type { PlainArrow } from "./sketch.ts";
+import { stepMessage } from "./step-message.ts";
 
 const ACCESS = /^(?:read|write|delete) +(\S+)$/;
 
@@ -17,12 +17,12 @@ export function plainArrowsOf(board: Board): PlainArrow[] {
  * Lists the names of the data in a box: first the data that the user added to it, then the
  * data that only steps mention.
  */
-export function rowsIn(board: Board, box: string, dialect: Dialect): string[] {
+export function rowsIn(board: Board, box: string): string[] {
   const names = new Set<string>();
   for (const row of board.sketch.rows) if (row.box === box) names.add(row.name);
   for (const step of stepsOf(board)) {
     if (step.to !== box || step.isReply) continue;
-    for (const { words } of dialect.parse(step)?.parts ?? []) {
+    for (const { words } of stepMessage(step).parts) {
       const name = ACCESS.exec(words)?.[1];
       if (name !== undefined) names.add(name);
     }

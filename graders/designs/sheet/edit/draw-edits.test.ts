@@ -3,7 +3,6 @@ import { describe, expect, it } from "vitest";
 import { answerSheet } from "../../../fixtures/answer-sheet.ts";
 import type { BoxKind } from "../../task/capacities.ts";
 import { plainArrowsOf, rowsIn } from "./board-contents.ts";
-import { TYPED } from "./dialect.ts";
 import { addArrow, removeArrow, reverseArrow } from "./edit-arrows.ts";
 import { addBox, removeBox, renameBox } from "./edit-boxes.ts";
 import { setDataMeaning } from "./edit-data-lines.ts";
@@ -54,11 +53,11 @@ function arrows(text: string): string[] {
 }
 
 function rows(text: string, box: string): string[] {
-  return rowsIn(readBoard(text), box, TYPED);
+  return rowsIn(readBoard(text), box);
 }
 
 function inserted(from: string, to: string, kind: BoxKind): string {
-  return insertBox(addBox(SHEET, "New", kind), { from, to }, "New", TYPED);
+  return insertBox(addBox(SHEET, "New", kind), { from, to }, "New");
 }
 
 describe("a box that is inserted into an arrow", () => {
@@ -79,42 +78,42 @@ describe("a box that is inserted into an arrow", () => {
 });
 
 it("removes an arrow with its steps and their replies, and keeps the rows", () => {
-  expect(removeArrow(SHEET, { from: "Client", to: "API" }, TYPED)).not.toMatch(/shorten\n +A|201/);
-  const text = reverseArrow(SHEET, { from: "API", to: "DB" }, TYPED);
+  expect(removeArrow(SHEET, { from: "Client", to: "API" })).not.toMatch(/shorten\n +A|201/);
+  const text = reverseArrow(SHEET, { from: "API", to: "DB" });
   expect(arrows(text)).toContain("DB>API");
   expect(text).not.toContain("write links");
   expect(rows(text, "DB")).toEqual(["links", "outbox"]);
 });
 
 it("renames a row in its steps, its key, its table and its meaning", () => {
-  const text = renameRow(SHEET, LINKS, "urls", TYPED);
+  const text = renameRow(SHEET, LINKS, "urls");
   expect(text).not.toContain("links");
   for (const part of ["write urls [key=caller] +", "urls by code", "urls(code"])
     expect(text).toContain(part);
   expect(rows(text, "DB")).toEqual(["urls", "outbox"]);
-  const ours = setDataMeaning(addRows(answerSheet(), "URL store", ["a"], TYPED), "a", "links");
-  const renamed = renameRow(ours, { box: "URL store", name: "a" }, "b", TYPED);
+  const ours = setDataMeaning(addRows(answerSheet(), "URL store", ["a"]), "a", "links");
+  const renamed = renameRow(ours, { box: "URL store", name: "a" }, "b");
   expect(renamed.match(/^data: .*/gm)).toEqual(["data: b holds links"]);
 });
 
 it("removes a row with its table, unless another box holds that data", () => {
-  const text = removeRow(SHEET, LINKS, TYPED);
+  const text = removeRow(SHEET, LINKS);
   expect(text).toContain("API->>DB: write outbox\n");
   expect(text).toContain("```text\nusers(id pk)\n```");
-  const shared = removeRow(addRows(SHEET, "API", ["links"], TYPED), LINKS, TYPED);
+  const shared = removeRow(addRows(SHEET, "API", ["links"]), LINKS);
   expect(findTable(shared, "links")?.columns).toHaveLength(2);
 });
 
 it("removes a row's partition key, and renames a row whose name is no word", () => {
   const keyed = SHEET.replace("links by code", "links by code, outbox by id");
-  expect(removeRow(keyed, LINKS, TYPED)).toContain("| DB | sql | outbox by id |");
+  expect(removeRow(keyed, LINKS)).toContain("| DB | sql | outbox by id |");
   const odd = SHEET.replace("write outbox", "write out-box");
-  expect(renameRow(odd, { box: "DB", name: "out-box" }, "sent", TYPED)).toContain("+ write sent");
+  expect(renameRow(odd, { box: "DB", name: "out-box" }, "sent")).toContain("+ write sent");
 });
 
 it("keeps a call's details when a queue is put into its arrow", () => {
   const text = addBox(SHEET.replace("[] shorten", "[timeout=1s] shorten"), "New", "queue");
-  expect(insertBox(text, { from: "Client", to: "API" }, "New", TYPED)).toContain(
+  expect(insertBox(text, { from: "Client", to: "API" }, "New")).toContain(
     "Client->>New: send [timeout=1s] shorten",
   );
 });
@@ -155,10 +154,10 @@ it("changes only the arrows and rows that an edit names, in any order of edits",
         text = addArrow(text, { from: box, to: other });
         wanted.push(`${box}>${other}`);
       } else if (edit === 1) {
-        text = removeArrow(text, link, TYPED);
+        text = removeArrow(text, link);
         wanted = others;
       } else if (edit === 2) {
-        text = insertBox(addBox(text, fresh, "service"), link, fresh, TYPED);
+        text = insertBox(addBox(text, fresh, "service"), link, fresh);
         wanted = [...others, `${link.from}>${fresh}`, `${fresh}>${link.to}`];
       } else if (edit === 3) {
         text = removeBox(text, box);
@@ -171,10 +170,10 @@ it("changes only the arrows and rows that an edit names, in any order of edits",
         held.set(fresh, held.get(box) ?? []).set(box, []);
       } else if (edit === 5 && row !== undefined) {
         held.set(box, rows(text, box).with(0, fresh));
-        text = renameRow(text, { box, name: row }, fresh, TYPED);
+        text = renameRow(text, { box, name: row }, fresh);
       } else if (edit === 6 && row !== undefined) {
         held.set(box, rows(text, box).slice(1));
-        text = removeRow(text, { box, name: row }, TYPED);
+        text = removeRow(text, { box, name: row });
       }
       expect(new Set(arrows(text))).toEqual(new Set(wanted));
       for (const [name, own] of held) expect(new Set(rows(text, name))).toEqual(new Set(own));

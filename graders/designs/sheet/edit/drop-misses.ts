@@ -1,13 +1,9 @@
-import type { Dialect } from "./dialect.ts";
 import { findBox, readBoard, type BoardStep } from "./read-board.ts";
 import { unwrap } from "./wrap-lines.ts";
+import { isMissBlock } from "../drawing/block-labels.ts";
 
 /** Unwraps the `opt miss` blocks that follow cache reads about to be removed, so that their steps always run. */
-export function dropMisses(
-  text: string,
-  isRemoved: (step: BoardStep) => boolean,
-  dialect: Dialect,
-): string {
+export function dropMisses(text: string, isRemoved: (step: BoardStep) => boolean): string {
   const board = readBoard(text);
   const isLookup = (step: BoardStep | undefined): boolean =>
     step !== undefined &&
@@ -16,7 +12,7 @@ export function dropMisses(
   for (const { steps } of board.diagrams) {
     const calls = steps.filter(({ isReply }) => !isReply);
     for (const { frames } of calls) {
-      for (const { keyword, block } of frames.filter(dialect.isMiss)) {
+      for (const { keyword, block } of frames.filter(isMissBlock)) {
         const lookup = calls.findLast(({ line }) => line < block);
         if (keyword === "opt" && lookup && isLookup(lookup) && isRemoved(lookup)) blocks.add(block);
       }

@@ -1,5 +1,4 @@
 import { plainArrowsOf } from "./board-contents.ts";
-import type { Dialect } from "./dialect.ts";
 import { dropMisses } from "./drop-misses.ts";
 import { removeStep, stepsWithReplies } from "./edit-steps.ts";
 import { keepDrawing } from "./keep-drawing.ts";
@@ -14,18 +13,18 @@ export function addArrow(text: string, { from, to }: PlainArrow): string {
 }
 
 /** Removes an arrow and its steps, but keeps the data rows that the steps named. */
-export function removeArrow(text: string, arrow: PlainArrow, dialect: Dialect): string {
+export function removeArrow(text: string, arrow: PlainArrow): string {
   const isRemoved = (step: BoardStep): boolean => isAlong(step, arrow);
-  let result = dropMisses(text, isRemoved, dialect);
+  let result = dropMisses(text, isRemoved);
   for (const step of stepsWithReplies(readBoard(result), isRemoved).toReversed())
     result = removeStep(result, step);
-  return withoutSketched(keepDrawing(text, result, dialect), arrow);
+  return withoutSketched(keepDrawing(text, result), arrow);
 }
 
 /** Reverses an arrow and removes its steps, which would be meaningless in the other direction. */
-export function reverseArrow(text: string, { from, to }: PlainArrow, dialect: Dialect): string {
+export function reverseArrow(text: string, { from, to }: PlainArrow): string {
   const back = { from: to, to: from };
-  return addArrow(removeArrow(moveLabel(text, { from, to }, back), { from, to }, dialect), back);
+  return addArrow(removeArrow(moveLabel(text, { from, to }, back), { from, to }), back);
 }
 
 export function arrowLabelIn({ labels }: Sketch, arrow: PlainArrow): string | undefined {

@@ -8,7 +8,6 @@ import { BOX_COLUMNS } from "../drawing/box-columns.ts";
 import { BoxFinder } from "../drawing/box-finder.ts";
 import { type BoxColumn, headingOf, type Notes, readBoxes } from "../drawing/read-boxes.ts";
 import { readSequences, STATEMENT_END } from "../drawing/read-sequence.ts";
-import { TYPED } from "./dialect.ts";
 import { dropMisses } from "./drop-misses.ts";
 import { appendToSection, lineAt, setCell, spliceLines } from "./edit-lines.ts";
 import { removeStep, stepsWithReplies } from "./edit-steps.ts";
@@ -108,7 +107,7 @@ export function renameBox(text: string, from: string, to: string): string {
 
 /** Removes a box with its arrows, rows, steps and declarations. Keeps the user's notes about it. */
 export function removeBox(sheet: string, name: string): string {
-  const text = dropMisses(sheet, ({ to }) => to === name, TYPED);
+  const text = dropMisses(sheet, ({ to }) => to === name);
   const board = readBoard(text);
   const declarations = new Set<number>();
   rewriteMentions(text, board, name, (written, id, _, line) => {
@@ -132,7 +131,7 @@ export function removeBox(sheet: string, name: string): string {
   const result = removals
     .toSorted((a, b) => a.line - b.line)
     .reduceRight((it, { remove }) => remove(it), text);
-  const sketched = editSketch(keepDrawing(text, result, TYPED), ({ arrows, labels, rows }) => ({
+  const sketched = editSketch(keepDrawing(text, result), ({ arrows, labels, rows }) => ({
     arrows: arrows.filter(({ from, to }) => from !== name && to !== name),
     labels: labels.filter(({ from, to }) => from !== name && to !== name),
     rows: rows.filter(({ box }) => box !== name),

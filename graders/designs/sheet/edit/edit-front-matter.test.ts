@@ -4,8 +4,7 @@ import { SHORTENER, shortenerSheet } from "../../../fixtures/round-sheets.ts";
 import { parseWorksheet } from "../document/parse-worksheet.ts";
 import { countRepair, skipEstimates } from "./edit-front-matter.ts";
 
-const grade = (text: string) =>
-  gradeWorksheet(SHORTENER, parseWorksheet(text), { hints: false, threshold: 60 });
+const grade = (text: string) => gradeWorksheet(SHORTENER, parseWorksheet(text), { threshold: 60 });
 
 test("skipped estimates earn nothing, and do not prevent a pass", () => {
   const blank = shortenerSheet({ hasEstimates: false });

@@ -1,7 +1,5 @@
 import { expect, test } from "vitest";
-import { SHORTENER, shortenerSheet } from "../../../fixtures/round-sheets.ts";
-import { adoptEdition } from "../../render/adopt-edition.ts";
-import { NEWEST_EDITION } from "../../task/editions/editions.ts";
+import { shortenerSheet } from "../../../fixtures/round-sheets.ts";
 import { addBox, removeBox, renameBox, setBoxCell } from "./edit-boxes.ts";
 import { setPolicy, writtenPolicy } from "./edit-policy.ts";
 
@@ -27,7 +25,6 @@ test.for<[string, (text: string) => string]>([
   ["a new name", (text) => renameBox(text, "Counter", "Tally")],
   ["a new size", (text) => setBoxCell(text, "Counter", "machines", "3")],
   ["the removal of the last box", (text) => removeBox(text, "Counter")],
-  ["an upgrade", (text) => adoptEdition(text, NEWEST_EDITION, SHORTENER)],
 ])("it stays through %s", ([, edit]) => {
   expect(edit(STATED)).toBe(setPolicy(edit(PLAIN), "retries=3"));
 });

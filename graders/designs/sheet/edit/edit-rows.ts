@@ -3,7 +3,6 @@ import { statementsIn } from "../drawing/read-statements.ts";
 import type { MessagePart } from "../drawing/step-label.ts";
 import { dropAbandonedArrows } from "./abandoned-arrows.ts";
 import { rowsIn } from "./board-contents.ts";
-import type { Dialect } from "./dialect.ts";
 import { dropMisses } from "./drop-misses.ts";
 import { setBoxCell } from "./edit-boxes.ts";
 import { setDataMeaning } from "./edit-data-lines.ts";
@@ -13,18 +12,13 @@ import { findTable, writeTable } from "./edit-tables.ts";
 import { keepDrawing } from "./keep-drawing.ts";
 import { findBox, readBoard, readSheet, type BoardStep } from "./read-board.ts";
 import { editSketch, type Row } from "./sketch.ts";
-import { changedLabel } from "./step-message.ts";
+import { changedLabel, stepMessage } from "./step-message.ts";
 
 const ACCESS = /^(read|write|delete) +(\S+)$/;
 
 /** Appends data rows to a box, after its existing rows. The names must already be normalized by `dataName`. */
-export function addRows(
-  text: string,
-  box: string,
-  names: readonly string[],
-  dialect: Dialect,
-): string {
-  const shown = rowsIn(readBoard(text), box, dialect);
+export function addRows(text: string, box: string, names: readonly string[]): string {
+  const shown = rowsIn(readBoard(text), box);
   const added = names.filter((name) => name !== "" && !shown.includes(name));
   return added.length === 0 ? text : setRows(text, box, [...shown, ...added]);
 }
@@ -33,12 +27,12 @@ export function addRows(
  * Renames a data row, also in its box's steps, its partition key and its `data:` line. Its table is renamed unless
  * another box still has data of the old name.
  */
-export function renameRow(text: string, row: Row, name: string, dialect: Dialect): string {
+export function renameRow(text: string, row: Row, name: string): string {
   const board = readBoard(text);
-  const shown = rowsIn(board, row.box, dialect);
+  const shown = rowsIn(board, row.box);
   if (name === "" || shown.includes(name) || !shown.includes(row.name)) return text;
   const names = shown.map((own) => (own === row.name ? name : own));
-  const renamed = rewriteAccesses(text, row, dialect, (part, verb) => [
+  const renamed = rewriteAccesses(text, row, (part, verb) => [
     { ...part, words: `${verb} ${name}` },
   ]);
   let result = setRows(renamed, row.box, names);
@@ -48,7 +42,7 @@ export function renameRow(text: string, row: Row, name: string, dialect: Dialect
   const meaning = meanings.find((line) => line.name === row.name);
   if (meaning !== undefined && !meanings.some((line) => line.name === name))
     result = setDataMeaning(result, name, meaning.data);
-  if (isHeld(result, row.name, dialect)) return result;
+  if (isHeld(result, row.name)) return result;
 
   result = setDataMeaning(result, row.name, undefined);
   const table = findTable(result, row.name);
@@ -63,22 +57,22 @@ export function renameRow(text: string, row: Row, name: string, dialect: Dialect
 }
 
 /** Removes a data row with its steps, and its table unless another box uses that table. Keeps the arrows. */
-export function removeRow(text: string, row: Row, dialect: Dialect): string {
-  const others = rowsIn(readBoard(text), row.box, dialect).filter((name) => name !== row.name);
-  const untraced = keepDrawing(text, removeAccesses(text, row, dialect), dialect);
+export function removeRow(text: string, row: Row): string {
+  const others = rowsIn(readBoard(text), row.box).filter((name) => name !== row.name);
+  const untraced = keepDrawing(text, removeAccesses(text, row));
   const result = rewriteKey(setRows(untraced, row.box, others), row, () => "");
-  if (isHeld(result, row.name, dialect)) return result;
+  if (isHeld(result, row.name)) return result;
   const unnamed = setDataMeaning(result, row.name, undefined);
   const table = findTable(unnamed, row.name);
   const isShared = readBoard(unnamed).boxes.some((box) =>
-    rowsIn(readBoard(unnamed), box.name, dialect).some((own) => findTable(unnamed, own) === table),
+    rowsIn(readBoard(unnamed), box.name).some((own) => findTable(unnamed, own) === table),
   );
   if (table === undefined || isShared) return unnamed;
   return writeTable(unnamed, table.place, "")?.text ?? unnamed;
 }
 
 /** Moves a data row to another box, with its steps and their arrows. A transaction with other data is split. */
-export function moveRow(text: string, row: Row, box: string, dialect: Dialect): string {
+export function moveRow(text: string, row: Row, box: string): string {
   if (box === row.box) return text;
   const board = readBoard(text);
   const isOwn = ({ words }: MessagePart): boolean => ACCESS.exec(words)?.[2] === row.name;
@@ -86,7 +80,7 @@ export function moveRow(text: string, row: Row, box: string, dialect: Dialect): 
   // Edit from the bottom up, so that the remaining steps' line numbers stay valid.
   for (const diagram of board.diagrams.toSorted((a, b) => b.line - a.line))
     for (const [index, step] of [...diagram.steps.entries()].toReversed()) {
-      const message = step.to === row.box && !step.isReply ? dialect.parse(step) : undefined;
+      const message = step.to === row.box && !step.isReply ? stepMessage(step) : undefined;
       if (!message?.parts.some(isOwn)) continue;
       const parts = message.parts.filter((part) => !isOwn(part));
       if (parts.length > 0) {
@@ -105,9 +99,9 @@ export function moveRow(text: string, row: Row, box: string, dialect: Dialect): 
         result = changeStep(result, diagram, next, { from: box });
       result = changeStep(result, diagram, step, { to: box });
     }
-  const others = rowsIn(board, row.box, dialect).filter((name) => name !== row.name);
+  const others = rowsIn(board, row.box).filter((name) => name !== row.name);
   result = rewriteKey(setRows(result, row.box, others), row, () => "");
-  return dropAbandonedArrows(text, addRows(result, box, [row.name], dialect));
+  return dropAbandonedArrows(text, addRows(result, box, [row.name]));
 }
 
 function setRows(text: string, box: string, names: readonly string[]): string {
@@ -116,9 +110,9 @@ function setRows(text: string, box: string, names: readonly string[]): string {
   }));
 }
 
-function isHeld(text: string, name: string, dialect: Dialect): boolean {
+function isHeld(text: string, name: string): boolean {
   const board = readBoard(text);
-  return board.boxes.some((box) => rowsIn(board, box.name, dialect).includes(name));
+  return board.boxes.some((box) => rowsIn(board, box.name).includes(name));
 }
 
 /** Rewrites the clause for one data row in its box's partition key cell, such as `links by code`. */
@@ -132,37 +126,36 @@ function rewriteKey(text: string, row: Row, rewrite: (key: string) => string): s
 }
 
 /** Removes all accesses to a row. A step that becomes empty is deleted, except at a CDN, where it is a plain call. */
-function removeAccesses(text: string, row: Row, dialect: Dialect): string {
+function removeAccesses(text: string, row: Row): string {
   const isEmptied = (step: BoardStep): boolean => {
-    const parts = step.to === row.box && !step.isReply ? (dialect.parse(step)?.parts ?? []) : [];
+    const parts = step.to === row.box && !step.isReply ? stepMessage(step).parts : [];
     return parts.length > 0 && parts.every(({ words }) => ACCESS.exec(words)?.[2] === row.name);
   };
-  let result = dropMisses(text, isEmptied, dialect);
+  let result = dropMisses(text, isEmptied);
   const board = readBoard(result);
   if (findBox(board, row.box)?.kind !== "cdn")
     for (const step of stepsWithReplies(board, isEmptied).toReversed())
       result = removeStep(result, step);
-  return rewriteAccesses(result, row, dialect, () => []);
+  return rewriteAccesses(result, row, () => []);
 }
 
 /** Replaces each read, write or delete of a row. */
 function rewriteAccesses(
   text: string,
   row: Row,
-  dialect: Dialect,
   rewrite: (part: MessagePart, verb: string) => MessagePart[],
 ): string {
   let result = text;
   for (const diagram of readBoard(text).diagrams) {
     for (const step of diagram.steps) {
-      const message = step.to === row.box && !step.isReply ? dialect.parse(step) : undefined;
+      const message = step.to === row.box && !step.isReply ? stepMessage(step) : undefined;
       if (!message?.parts.some(({ words }) => ACCESS.exec(words)?.[2] === row.name)) continue;
       const parts = message.parts.flatMap((part) => {
         const [, verb = "", name] = ACCESS.exec(part.words) ?? [];
         return name === row.name ? rewrite(part, verb) : part;
       });
       const said =
-        parts.length > 0 ? changedLabel(step, { ...message, parts }) : dialect.comment(diagram.id);
+        parts.length > 0 ? changedLabel(step, { ...message, parts }) : `[] ${diagram.id}`;
       result = changeStep(result, diagram, step, { text: said });
     }
   }

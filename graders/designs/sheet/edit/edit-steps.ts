@@ -18,7 +18,7 @@ const COMMENT = /(\s+%%.*)/.source;
 const MESSAGE = new RegExp(
   String.raw`^(${INDENT_AND_NUMBER})(${BOX_NAME})(${ARROW})(${BOX_NAME})${LABEL}?${COMMENT}?\s*$`,
 );
-const EMPTY_DIAGRAM = ["```mermaid", "sequenceDiagram", "```"];
+export const EMPTY_DIAGRAM = ["```mermaid", "sequenceDiagram", "```"];
 const OPENING = /^\s*(?:opt|loop|break|critical|par|alt)\b[^;]*$/i;
 export const END = /^\s*end\s*$/i;
 

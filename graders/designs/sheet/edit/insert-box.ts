@@ -1,12 +1,12 @@
 import type { Box } from "../../design/design.ts";
 import { type BoxKind, CAPACITIES } from "../../task/capacities.ts";
 import { printMessage } from "../drawing/step-label.ts";
-import type { Dialect } from "./dialect.ts";
 import { addArrow, isAlong, moveLabel, withoutSketched } from "./edit-arrows.ts";
 import { addStepBeside, changeStep, type NewStep } from "./edit-steps.ts";
 import { type Board, type Diagram, findBox, readBoard, type BoardStep } from "./read-board.ts";
 import type { PlainArrow } from "./sketch.ts";
 import { isServer } from "./box-roles.ts";
+import { stepMessage } from "./step-message.ts";
 
 /** Operations that a server can perform locally after it receives a message. */
 const OWN_WORK = /^(?:read|write|delete|work) /;
@@ -25,7 +25,7 @@ export function splitsArrow(board: Board, arrow: PlainArrow, kind: BoxKind): boo
 }
 
 /** Reroutes an arrow and its steps through a box. If `splitsArrow` is false, only adds an arrow to the box. */
-export function insertBox(text: string, arrow: PlainArrow, name: string, dialect: Dialect): string {
+export function insertBox(text: string, arrow: PlainArrow, name: string): string {
   const board = readBoard(text);
   const [from, box, to] = [arrow.from, name, arrow.to].map((own) => findBox(board, own));
   if (!from || !box || !to || box === from || box === to) return text;
@@ -37,7 +37,7 @@ export function insertBox(text: string, arrow: PlainArrow, name: string, dialect
   let result = text;
   // Edit from the bottom up, so that the remaining steps' line numbers stay valid.
   for (const { diagram, step } of along.toSorted((a, b) => a.step.line - b.step.line).toReversed())
-    result = routeThrough(result, diagram, step, [from, box, to], dialect);
+    result = routeThrough(result, diagram, step, [from, box, to]);
   result = moveLabel(result, arrow, toBox);
   return addArrow(addArrow(withoutSketched(result, arrow), toBox), { from: name, to: arrow.to });
 }
@@ -47,15 +47,14 @@ function routeThrough(
   diagram: Diagram,
   step: BoardStep,
   [from, box, to]: readonly [Box, Box, Box],
-  dialect: Dialect,
 ): string {
   const newStep = (start: Box, end: Box, words: string, arrow: BoardStep["arrow"]): NewStep => ({
     from: start.name,
     to: end.name,
     arrow,
-    text: dialect.spell(words, end) || dialect.comment(diagram.isJob ? "run" : diagram.id),
+    text: words || `[] ${diagram.isJob ? "run" : diagram.id}`,
   });
-  const words = dialect.parse(step)?.parts[0]?.words ?? "";
+  const words = stepMessage(step).parts[0]?.words ?? "";
   const isBroker = box.capacity.role === "broker";
   const delivery = newStep(box, to, "deliver", "open");
   const isFed = from.capacity.role === "broker" || from.capacity.role === "store";
@@ -74,7 +73,7 @@ function routeThrough(
   }
   if (!OWN_WORK.test(words)) {
     // Move the call's attributes to the new `send` step.
-    const { parts = [], comment = "" } = dialect.parse(step) ?? {};
+    const { parts, comment } = stepMessage(step);
     const pairs = parts.flatMap((part) => part.pairs ?? []);
     const detailed = printMessage({ parts: [{ words: arrival.text, pairs }], comment });
     const sent = pairs.length > 0 ? { ...arrival, text: detailed } : arrival;

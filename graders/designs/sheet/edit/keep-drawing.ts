@@ -1,15 +1,12 @@
 import { plainArrowsOf, rowsIn } from "./board-contents.ts";
-import type { Dialect } from "./dialect.ts";
 import { type Board, readBoard } from "./read-board.ts";
 import { editSketch, type Row } from "./sketch.ts";
 
 /** Keeps arrows and data rows on the board after the steps that implied them are deleted, by saving them to the sketch. */
-export function keepDrawing(before: string, after: string, dialect: Dialect): string {
+export function keepDrawing(before: string, after: string): string {
   const [old, now] = [readBoard(before), readBoard(after)];
   const rowsOf = (board: Board): Row[] =>
-    board.boxes.flatMap(({ name: box }) =>
-      rowsIn(board, box, dialect).map((name) => ({ box, name })),
-    );
+    board.boxes.flatMap(({ name: box }) => rowsIn(board, box).map((name) => ({ box, name })));
   const arrows = lostOf(plainArrowsOf(old), plainArrowsOf(now)).filter((it) => it.from !== it.to);
   const rows = lostOf(rowsOf(old), rowsOf(now));
   if (arrows.length + rows.length === 0) return after;

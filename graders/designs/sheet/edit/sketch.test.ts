@@ -9,9 +9,7 @@ import { SHORTENER } from "../../../fixtures/round-sheets.ts";
 import { revisionOf, undone, undoPatch } from "../../../rounds/design/assisted/sheet-revisions.ts";
 import { ownLines } from "../../../rounds/design/friend/own-lines.ts";
 import { loadSystem } from "../../authoring/open/load-system.ts";
-import { adoptEdition } from "../../render/adopt-edition.ts";
 import { isPristine } from "../../render/is-pristine.ts";
-import { NEWEST_EDITION } from "../../task/editions/editions.ts";
 import { createVariant } from "../../task/variant.ts";
 import { parseWorksheet } from "../document/parse-worksheet.ts";
 import { addBox } from "./edit-boxes.ts";
@@ -80,13 +78,12 @@ describe("the sketch", () => {
   it.each([
     ["a blank worksheet", BLANK],
     ["our answer", OURS],
-    ["a sheet of the first edition", OURS.replace(/^edition: \d+\n/m, "")],
     ["a sheet of format 2", fixture("format-2-worksheet.md")],
   ])("does not change the grade of %s", (_, sheet) => {
     const system = loadSystem(PACKAGE_ROOT, parseWorksheet(sheet).front!.system);
     const [before, after] = [sheet, sketched(sheet)].map((text) => {
       const worksheet = parseWorksheet(text);
-      const options = { hints: false, threshold: 60, skipsIncidents: true };
+      const options = { threshold: 60, skipsIncidents: true };
       const { total, design } = gradeWorksheet(system, worksheet, options);
       const found: (readonly { rule: string }[])[] = [
         worksheet.problems,
@@ -108,10 +105,8 @@ describe("the sketch", () => {
     expect(isPristine(sketched(BLANK), REQUEST, renderMarkdown)).toBe(false);
   });
 
-  it("survives a new edition, and the short copy for a friend", () => {
-    const old = sketched(OURS.replace(/^edition: \d+\n/m, ""));
-    expect(readSketch(adoptEdition(old, NEWEST_EDITION, SHORTENER))).toEqual(SKETCH);
-    expect(readSketch(ownLines(old, BLANK))).toEqual(SKETCH);
+  it("survives the short copy for a friend", () => {
+    expect(readSketch(ownLines(sketched(OURS), BLANK))).toEqual(SKETCH);
   });
 
   it("neither holds up an assistant's drawing, nor is undone with it", () => {

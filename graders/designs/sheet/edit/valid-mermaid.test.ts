@@ -3,7 +3,6 @@ import fc from "fast-check";
 import { expect, test } from "vitest";
 import { participantId } from "../../../model/participant-id.ts";
 import { setBranch } from "../trace/edit-frames.ts";
-import { TYPED } from "./dialect.ts";
 import { addBox, nameProblem, removeBox, renameBox } from "./edit-boxes.ts";
 import { addStep, setDiagramText } from "./edit-steps.ts";
 import { readBoard } from "./read-board.ts";
@@ -101,7 +100,7 @@ test("an edit leaves the author's own spelling of a name", () => {
 
 test("a block's label is escaped", () => {
   const diagram = diagramOf(SHEET);
-  const wrapped = setBranch(SHEET, diagram, diagram.steps[0]!, "[] try #2 now; or not", TYPED);
+  const wrapped = setBranch(SHEET, diagram, diagram.steps[0]!, "[] try #2 now; or not");
   expect(wrapped).toContain("opt [] try #35;2 now#59; or not");
 });
 

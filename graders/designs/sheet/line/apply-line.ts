@@ -23,7 +23,7 @@ import {
   readingAt,
 } from "./step-line.ts";
 import { setTiming, timingOf } from "./timing.ts";
-import { asFreeText, type StepPlace, withLabel } from "./write-label.ts";
+import { type StepPlace, withLabel } from "./write-label.ts";
 
 export interface AppliedLine {
   /** The changed worksheet and the position of the line's step in it. Undefined if the line cannot be applied. */
@@ -39,7 +39,7 @@ const BEFORE_FURTHER_STEP = new RegExp(`${STEP_JOINT}(?=[^:;]*-> [^:;]+:)`);
 
 /**
  * Writes a typed line into the worksheet, unless it is ambiguous. Attributes are stored in
- * brackets, which every edition can read.
+ * brackets.
  */
 export function applyLine(written: string, start: LinePlace): AppliedLine {
   const [first = "", ...further] = tidyLine(written).split(BEFORE_FURTHER_STEP);
@@ -71,8 +71,7 @@ function applyStep(typed: string, start: LinePlace): AppliedLine {
   const place = withNewBoxes(typed, start, notes);
   const read = readLine(typed, place);
   if ("note" in read) return { notes: [read.note], ignored: [], offers: read.lines };
-  const line = place.dialect.isTyped ? read : asFreeText(read, typed.replace(ARROW, ""), place);
-  const applied = applyReadLine(line, place, start);
+  const applied = applyReadLine(read, place, start);
   return applied.result ? { ...applied, notes: [...notes, ...applied.notes] } : applied;
 }
 
@@ -85,7 +84,7 @@ export function applyReadLine(line: TypedLine, place: LinePlace, start: LinePlac
   const refused = refusalOf(line, place);
   if (refused !== undefined) return refused;
 
-  const names = place.dialect.isTyped ? namesIn(line, lineOf(start)) : [];
+  const names = namesIn(line, lineOf(start));
   const placed = placeStep(line, place);
   if (placed === undefined || placed.index < 0) return refusal("no-caller", line.to.name);
   const reached = line.from === undefined ? placed : reachCaller(placed, place);
@@ -96,10 +95,7 @@ export function applyReadLine(line: TypedLine, place: LinePlace, start: LinePlac
     notes.push({ rule: "new-hop", params: { name: to, owner: from } });
   const joined = withJoinedWrites(line, result, notes);
   result = withBlockSettled(line, joined.place, start);
-  const { dialect, diagram, at } = result;
-  const labeled = dialect.isTyped
-    ? withLabel(line, result, start, joined.comments)
-    : changeStep(result.text, diagram, at, { text: dialect.spell(line.label, line.to) });
+  const labeled = withLabel(line, result, start, joined.comments);
   if (labeled === undefined) return refusal("impossible", printLine(line));
   result = samePlace(labeled, result);
   if (line.parts[0]?.attributes.has("browser")) result = withoutReplyTtl(result);
@@ -135,9 +131,8 @@ function refusalOf(line: TypedLine, place: LinePlace): AppliedLine | undefined {
     const params = { name: ambiguity.words, about: ambiguity.about, owner: line.to.name };
     return { notes: [{ rule: "doubt", params }], ignored: [], offers: line.offers() };
   }
-  if (!place.dialect.isTyped) return undefined;
   // Validate only new attributes. An attribute that the step already has, such as an answer
-  // from an older edition, must not block an edit.
+  // to a follow-up question, must not block an edit.
   const old = lineOf(place).parts;
   for (const { pairs = [] } of splitLabel(line.label).statements)
     for (const [name, value] of pairs) {
@@ -153,14 +148,13 @@ function refusalOf(line: TypedLine, place: LinePlace): AppliedLine | undefined {
  * attributes, they stay on the block and are removed from the line. Otherwise the step moves out of the block.
  */
 function withBlockSettled(line: TypedLine, place: StepPlace, start: LinePlace): StepPlace {
-  const { text, diagram, at, dialect } = place;
+  const { text, diagram, at } = place;
   const pairs = attributesFromBlock(place, at);
   if (pairs.length === 0 || typeof start.at === "number") return place;
   const isKept =
     !line.timing.has("branch") &&
     line.parts.every((it) => pairs.every(([name, value]) => it.attributes.get(name) === value));
-  if (!isKept)
-    return samePlace(setTiming(text, diagram, at, ["branch", undefined], dialect), place);
+  if (!isKept) return samePlace(setTiming(text, diagram, at, ["branch", undefined]), place);
   for (const { attributes } of line.parts) for (const [name] of pairs) attributes.delete(name);
   return place;
 }
@@ -174,11 +168,11 @@ function withTiming(line: TypedLine, place: StepPlace, start: LinePlace): StepPl
   const inLabel = typeof start.at === "number" ? undefined : readingAt(start, start.at).timing;
   let result = place;
   for (const name of new Set([...old.keys(), ...line.timing.keys()])) {
-    const { text, diagram, at, dialect } = result;
+    const { text, diagram, at } = result;
     const value = line.timing.get(name);
     const isDrawn = value === old.get(name) && inLabel?.has(name) !== true;
-    if (isDrawn || value === timingOf(diagram, at, dialect).get(name)) continue;
-    const changed = setTiming(text, diagram, at, [name, value], dialect);
+    if (isDrawn || value === timingOf(diagram, at).get(name)) continue;
+    const changed = setTiming(text, diagram, at, [name, value]);
     if (changed === text && name !== "every")
       return takeClauses(new Map([[name, value ?? old.get(name) ?? ""]]), TIMING).join();
     result = samePlace(changed, result);

@@ -22,7 +22,7 @@ export function withTablesKept(text: string, start: LinePlace): string {
   const lost = lostOf(dataAt(start), dataAt({ ...start, text })).filter((it) =>
     findTable(text, it),
   );
-  return addRows(text, start.at.to, lost, start.dialect);
+  return addRows(text, start.at.to, lost);
 }
 
 /**
@@ -32,7 +32,7 @@ export function withTablesKept(text: string, start: LinePlace): string {
 export function differences(before: LinePlace, after: StepPlace): LineNote[] {
   const notes: LineNote[] = [];
   const [old, now, owner] = [lineOf(before), lineOf(after), after.at.to];
-  const rows = rowsIn(readBoard(before.text), owner, before.dialect);
+  const rows = rowsIn(readBoard(before.text), owner);
   for (const { verb, data: name } of now.parts)
     if (isAccess(verb) && !rows.includes(name))
       notes.push({ rule: "new-data", params: { name, owner } });

@@ -158,7 +158,7 @@ export function surroundingsAt(arrow: Arrow, isReply: boolean, place: LinePlace)
   return surroundingsOf(
     { ...arrow, arrow: isReply ? "dotted" : "solid" },
     [...onBoard, ...known],
-    rowsIn(board, arrow.to.name, place.dialect),
+    rowsIn(board, arrow.to.name),
     task,
   );
 }
@@ -242,8 +242,8 @@ function firstPartAt(to: Box, { from, label, means, place }: TargetSearch): Read
   return readLabel(label, around).parts[0];
 }
 
-function boxesHolding(isWanted: (row: string) => boolean, { board, place }: TargetSearch): Box[] {
-  return board.boxes.filter(({ name }) => rowsIn(board, name, place.dialect).some(isWanted));
+function boxesHolding(isWanted: (row: string) => boolean, { board }: TargetSearch): Box[] {
+  return board.boxes.filter(({ name }) => rowsIn(board, name).some(isWanted));
 }
 
 /** Narrows the boxes to the edited step's target, if that target is among them or if there are none. */

@@ -1,5 +1,4 @@
 import { expect, test } from "vitest";
-import { ENGLISH } from "../../../compat/format-2/english-dialect.ts";
 import { placeAt, sheetFor, SHEET } from "../../../fixtures/edited-sheet.ts";
 import { addJob } from "../edit/edit-steps.ts";
 import { findTable, writeTable } from "../edit/edit-tables.ts";
@@ -116,14 +115,6 @@ test("a job's first step sets its interval", () => {
   expect(applyLine("Worker -> DB: read trips every 1m", place).result?.text).toContain(
     "loop every 60s\n    Worker->>DB: read trips\n",
   );
-});
-
-test("the oldest format keeps free text", () => {
-  const { result } = applyLine("write drivers quickly, without waiting", {
-    ...placeAt("write"),
-    dialect: ENGLISH,
-  });
-  expect(result?.at).toMatchObject({ text: "write drivers quickly", arrow: "open" });
 });
 
 test.each([

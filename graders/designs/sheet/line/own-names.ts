@@ -68,14 +68,14 @@ export function addParameter(place: LinePlace, name: string): string {
   for (const candidate of candidates) {
     const own = candidate + response;
     if (parametersIn(own).includes(name))
-      return withOperationText(subject.system, text, subject.edition, { ...lines, own });
+      return withOperationText(subject.system, text, { ...lines, own });
   }
   return text;
 }
 
 function operationAt({ text, subject, diagram }: LinePlace): OperationText | undefined {
   const id = subject.task.requests[diagram.id]?.operation;
-  return id === undefined ? undefined : operationText(subject.system, text, subject.edition, id);
+  return id === undefined ? undefined : operationText(subject.system, text, id);
 }
 
 function parametersIn(operation: string): string[] {

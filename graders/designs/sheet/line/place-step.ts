@@ -99,14 +99,12 @@ function chooseWay(
 }
 
 /** Writes a route's steps into the diagram, and returns the index of its last step. Undefined if the route has no steps. */
-function addWay(way: Way, trace: TracePlace, { text, dialect }: LinePlace): Placed | undefined {
+function addWay(way: Way, trace: TracePlace, { text }: LinePlace): Placed | undefined {
   const { diagram, count } = trace;
   const last = way.steps.at(-1);
   if (last === undefined) return undefined;
   const next = count === 0 ? diagram.steps[0] : undefined;
-  const result = next
-    ? addStepsBefore(text, trace, way.steps, next, dialect)
-    : takeWay(text, trace, way, dialect);
+  const result = next ? addStepsBefore(text, trace, way.steps, next) : takeWay(text, trace, way);
   if (way.before === undefined) return { text: result, index: count + way.steps.length - 1 };
   // The step was inserted before an earlier read, so search for its index.
   const isLookup = (it: BoardStep): boolean => it.to === last.to && it.text.startsWith(last.words);
@@ -117,7 +115,7 @@ function addWay(way: Way, trace: TracePlace, { text, dialect }: LinePlace): Plac
  * If no earlier step reaches a step's caller, adds a step to it from the request's latest server. If the
  * caller is a worker, the step can also come from a queue that has no consumer yet.
  */
-export function reachCaller(placed: Placed, { diagram: old, dialect }: LinePlace): Placed {
+export function reachCaller(placed: Placed, { diagram: old }: LinePlace): Placed {
   const { text, index: count } = placed;
   const trace = { board: readBoard(text), diagram: diagramNow(text, old), count };
   const [calls, step] = [callsBefore(trace), trace.diagram.steps[count]];
@@ -130,18 +128,18 @@ export function reachCaller(placed: Placed, { diagram: old, dialect }: LinePlace
   const isReached = calls.some(({ from, to }) => from === caller || to === caller);
   if (!step || !server || !caller || isReached || !isLogic(caller)) return placed;
   return {
-    text: addStepsBefore(text, trace, stepsAlong(trace, [server, caller]), step, dialect),
+    text: addStepsBefore(text, trace, stepsAlong(trace, [server, caller]), step),
     index: count + 1,
   };
 }
 
 function moveEnds(
-  { text, diagram, dialect }: LinePlace,
+  { text, diagram }: LinePlace,
   step: BoardStep,
   from: Box | undefined,
   to: Box,
 ): Placed {
-  const called = from && !step.isReply ? setCaller(text, diagram, step, from, dialect) : text;
+  const called = from && !step.isReply ? setCaller(text, diagram, step, from) : text;
   const now = diagramNow(called, diagram);
   // Changing the caller can add or remove earlier steps, so find the step again.
   const isAlike = (it: BoardStep): boolean => it.to === step.to;

@@ -1,7 +1,6 @@
 import { expect, test } from "vitest";
 import { placeAt, SHEET } from "../../../fixtures/edited-sheet.ts";
 import { rowsIn } from "../edit/board-contents.ts";
-import { TYPED } from "../edit/dialect.ts";
 import { addBox } from "../edit/edit-boxes.ts";
 import { addRows, renameRow } from "../edit/edit-rows.ts";
 import { readBoard } from "../edit/read-board.ts";
@@ -11,12 +10,7 @@ import { lineOf, printLine } from "./step-line.ts";
 
 const CHAT = "Chat Server (WebSocket)";
 const withBoxes = addBox(addBox(SHEET, "Redis", "cache"), CHAT, "service");
-const sheet = addRows(
-  addRows(withBoxes, "Redis", ["links"], TYPED),
-  "DB",
-  ["seats", "members"],
-  TYPED,
-);
+const sheet = addRows(addRows(withBoxes, "Redis", ["links"]), "DB", ["seats", "members"]);
 const withWrite = (label: string): string => sheet.replace("API->>DB: write drivers", label);
 
 test.each([
@@ -102,13 +96,13 @@ test("a typed interval replaces the one that the step has", () => {
 
 test("a worksheet's SQL is shown and edited as the grader reads it", () => {
   const text = withWrite("API->>DB: INSERT INTO offers, only on a miss");
-  expect(rowsIn(readBoard(text), "DB", TYPED)).toContain("offers");
+  expect(rowsIn(readBoard(text), "DB")).toContain("offers");
   expect(printLine(lineOf(placeAt("write", text)))).toBe("insert offers, only on a miss");
   expect(applyLine("with a lock", placeAt("read", text)).result?.text).toContain("INSERT INTO");
   expect(applyLine("with a UUID", placeAt("write", text)).result?.text).toMatch(
     /opt miss\s+API->>DB: write offers \[mode=insert, id=uuid\]/,
   );
-  const renamed = renameRow(text, { box: "DB", name: "offers" }, "bids", TYPED);
+  const renamed = renameRow(text, { box: "DB", name: "offers" }, "bids");
   expect(printLine(lineOf(placeAt("write", renamed)))).toBe("insert bids, only on a miss");
 });
 
@@ -123,7 +117,7 @@ test.each(["write drivers; write outbox", "write drivers and write outbox"])(
   "a rename does not make %s a transaction",
   (label) => {
     const text = withWrite(`API->>DB: ${label}`);
-    const renamed = renameRow(text, { box: "DB", name: "drivers" }, "cabs", TYPED);
+    const renamed = renameRow(text, { box: "DB", name: "drivers" }, "cabs");
     expect(placeAt("write", renamed).at).toMatchObject({
       reading: { ambiguities: [{ about: "transaction" }] },
     });

@@ -54,7 +54,7 @@ export function readLine(written: string, place: LinePlace): TypedLine | OpenEnd
   const whole = readWhole(typed, place);
   // If the step's current label is unreadable, there is no operation to append clauses to.
   // Parse the whole line, so that kata asks about its ambiguity.
-  const isUnclear = place.dialect.isTyped && oldLine.parts[0]?.verb === "";
+  const isUnclear = oldLine.parts[0]?.verb === "";
   const isAppended =
     old !== "" && !isUnclear && [" ", ","].some((it) => typed.startsWith(old + it));
   const isMoved = "to" in whole && typeof place.at !== "number" && whole.to.name !== place.at.to;

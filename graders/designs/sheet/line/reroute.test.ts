@@ -1,9 +1,9 @@
 import { describe, expect, test } from "vitest";
 import { plainArrowsOf, rowsIn } from "../edit/board-contents.ts";
-import { TYPED } from "../edit/dialect.ts";
 import { moveRow } from "../edit/edit-rows.ts";
 import { readBoard } from "../edit/read-board.ts";
 import { cacheRow, queueSteps } from "./reroute.ts";
+import { isMissBlock } from "../drawing/block-labels.ts";
 
 const BOOKS = { box: "DB", name: "books" };
 
@@ -29,24 +29,19 @@ function sheetWith(...steps: string[]): string {
 function stepsIn(sheet: string): string[] {
   return readBoard(sheet).diagrams[0]!.steps.map(
     ({ from, to, text, frames }) =>
-      `${frames.some(TYPED.isMiss) ? "miss " : ""}${from}>${to} ${text}`,
+      `${frames.some(isMissBlock) ? "miss " : ""}${from}>${to} ${text}`,
   );
 }
 
 test("a moved row takes its steps, its relay and its arrows along", () => {
-  const moved = moveRow(
-    sheetWith("API->>DB: write books [ttl=1h]", "DB-)Log: relay"),
-    BOOKS,
-    "KV",
-    TYPED,
-  );
+  const moved = moveRow(sheetWith("API->>DB: write books [ttl=1h]", "DB-)Log: relay"), BOOKS, "KV");
   expect(stepsIn(moved).slice(1)).toEqual(["API>KV write books [ttl=1h]", "KV>Log relay"]);
-  expect(rowsIn(readBoard(moved), "DB", TYPED)).toEqual([]);
+  expect(rowsIn(readBoard(moved), "DB")).toEqual([]);
   expect(plainArrowsOf(readBoard(moved)).map(({ to }) => to)).not.toContain("DB");
 });
 
 test("moving a row splits a transaction with other data", () => {
-  const moved = moveRow(sheetWith("API->>DB: write books + write loans"), BOOKS, "KV", TYPED);
+  const moved = moveRow(sheetWith("API->>DB: write books + write loans"), BOOKS, "KV");
   expect(stepsIn(moved).slice(1)).toEqual(["API>DB write loans", "API>KV write books"]);
 });
 
@@ -57,14 +52,14 @@ test.for([
 ] as const)(
   "a row that is cached in %s is read from its store only on a miss",
   ([cache, lookup]) => {
-    const steps = stepsIn(cacheRow(sheetWith("API->>DB: read books"), BOOKS, cache, TYPED));
+    const steps = stepsIn(cacheRow(sheetWith("API->>DB: read books"), BOOKS, cache));
     expect(steps).toEqual(expect.arrayContaining([lookup, "miss API>DB read books"]));
   },
 );
 
 describe.each(["Redis", "API"])("a row that is cached in %s", (cache) => {
   const cached = [`API>${cache} read books`, "miss API>DB read books"];
-  const after = (...steps: string[]): string => cacheRow(sheetWith(...steps), BOOKS, cache, TYPED);
+  const after = (...steps: string[]): string => cacheRow(sheetWith(...steps), BOOKS, cache);
 
   test.for([
     ["read books + read users", [...cached, "API>DB read users"]],
@@ -76,7 +71,7 @@ describe.each(["Redis", "API"])("a row that is cached in %s", (cache) => {
   test("is looked up once before each of its reads", () => {
     const sheet = after("API->>DB: read books", "API->>KV: read pages", "API->>DB: read books");
     expect(stepsIn(sheet).slice(1)).toEqual([...cached, "API>KV read pages", ...cached]);
-    expect(cacheRow(sheet, BOOKS, cache, TYPED)).toBe(sheet);
+    expect(cacheRow(sheet, BOOKS, cache)).toBe(sheet);
   });
 });
 

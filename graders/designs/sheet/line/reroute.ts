@@ -1,6 +1,5 @@
 import { dropAbandonedArrows } from "../edit/abandoned-arrows.ts";
 import { isLogic } from "../edit/box-roles.ts";
-import type { Dialect } from "../edit/dialect.ts";
 import { addArrow } from "../edit/edit-arrows.ts";
 import { addBox, freeName } from "../edit/edit-boxes.ts";
 import { addRows } from "../edit/edit-rows.ts";
@@ -18,6 +17,7 @@ import { isSameData } from "../trace/cache-misses.ts";
 import { cacheReads } from "../trace/cache-reads.ts";
 import { callsIn } from "../trace/calls.ts";
 import { setTiming } from "./timing.ts";
+import { isMissBlock } from "../drawing/block-labels.ts";
 
 /* Common edits that reroute several steps at once, through a cache or a queue. */
 
@@ -35,31 +35,31 @@ export function accessesOf(
 }
 
 /** Makes the reads of a row first look in a cache, in a CDN, or in the memory of the server that reads. */
-export function cacheRow(text: string, row: Row, cache: string, dialect: Dialect): string {
+export function cacheRow(text: string, row: Row, cache: string): string {
   const board = readBoard(text);
   const reads = accessesOf(text, row, "read");
   const kind = findBox(board, cache)?.kind;
-  let result = addRows(text, cache, [row.name], dialect);
+  let result = addRows(text, cache, [row.name]);
   for (const diagram of board.diagrams)
     for (const [index, step] of [...diagram.steps.entries()].toReversed()) {
       if (!reads.some(({ line, nth }) => line === step.line && nth === step.nth)) continue;
       const caller = findBox(board, step.from);
       if (step.from === cache || (kind === "cache" && caller && isLogic(caller)))
-        result = addLookup(result, diagram, index, { box: cache, name: row.name }, dialect);
+        result = addLookup(result, diagram, index, { box: cache, name: row.name });
       else if (kind === "cdn") {
         // A CDN goes in front of the box that the client calls.
         const entry = diagram.steps
           .slice(0, index + 1)
           .findLast(({ from }) => findBox(board, from)?.kind === "client");
         const link = { from: cache, to: (entry ?? step).to };
-        result = cacheReads(addArrow(result, link), step, cache, dialect);
+        result = cacheReads(addArrow(result, link), step, cache);
       }
     }
   return dropAbandonedArrows(text, result);
 }
 
 /** Makes one read run only on a miss of a copy, unless it follows a lookup of that copy already. */
-function addLookup(text: string, old: Diagram, index: number, copy: Row, dialect: Dialect): string {
+function addLookup(text: string, old: Diagram, index: number, copy: Row): string {
   const diagram = diagramNow(text, old);
   const read = diagram.steps[index] as BoardStep;
   const previous = callsIn(readBoard(text), diagram.steps.slice(0, index)).findLast(
@@ -79,13 +79,13 @@ function addLookup(text: string, old: Diagram, index: number, copy: Row, dialect
     const side = others[0] === parts[0] ? "before" : "after";
     const alone = changeStep(text, diagram, read, { text: changedLabel(read, own) });
     const split = addStepBeside(alone, diagram, read, rest, side);
-    return addLookup(split, old, index + Number(side === "before"), copy, dialect);
+    return addLookup(split, old, index + Number(side === "before"), copy);
   }
   const lookup = { ...read, to: copy.box, text: `read ${copy.name}` };
   const result = addStepBeside(text, diagram, read, lookup, "before");
-  if (copy.box !== read.from && read.frames.some(dialect.isMiss)) return result;
+  if (copy.box !== read.from && read.frames.some(isMissBlock)) return result;
   const now = diagramNow(result, old);
-  return setTiming(result, now, now.steps[index + 1] as BoardStep, ["miss", "yes"], dialect);
+  return setTiming(result, now, now.steps[index + 1] as BoardStep, ["miss", "yes"]);
 }
 
 /** Moves a step, and its caller's later steps in the same block, to a worker behind a queue. */

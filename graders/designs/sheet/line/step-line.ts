@@ -1,10 +1,8 @@
 import type { DesignTask } from "../../task/design-parts.ts";
-import type { Edition } from "../../task/editions/edition.ts";
 import type { System } from "../../task/system.ts";
 import { blockAttributes } from "../drawing/block-attributes.ts";
 import { rowsIn } from "../edit/board-contents.ts";
 import { isBroker, isClient } from "../edit/box-roles.ts";
-import type { Dialect } from "../edit/dialect.ts";
 import {
   type Board,
   type Diagram,
@@ -27,9 +25,7 @@ export interface LinePlace {
   readonly subject: {
     readonly system: System;
     readonly task: DesignTask;
-    readonly edition: Edition;
   };
-  readonly dialect: Dialect;
   readonly diagram: Diagram;
   /** The step that is edited, or for a new step the number of steps before it. */
   readonly at: BoardStep | number;
@@ -92,12 +88,12 @@ export function withoutReplyAmbiguities(
 
 /** Returns the operations and timing of the step at a place. Empty for a new step. */
 export function lineOf(place: LinePlace): StepLine {
-  const { text, dialect, diagram, at: step } = place;
+  const { text, diagram, at: step } = place;
   if (typeof step === "number") return { parts: [], timing: new Map() };
   const [from, to] = [step.from, step.to].map((name) => findBox(readBoard(text), name));
   const reading = readingAt(place, step);
-  const timing = timingOf(diagram, step, dialect);
-  if (!from || !to || !dialect.isTyped || reading.ambiguities.length > 0)
+  const timing = timingOf(diagram, step);
+  if (!from || !to || reading.ambiguities.length > 0)
     return { parts: [{ verb: "", data: step.text, attributes: new Map() }], timing };
   const parts = partsOf(reading, { from, to }, step.isReply);
   for (const { attributes } of parts)
@@ -124,8 +120,8 @@ export function partsOf({ parts }: Reading, { from, to }: Arrow, isReply: boolea
  * Returns the attributes that a step inherits from a block such as `opt after 10s`. The delay
  * is not applied again to a step that an already delayed step triggers.
  */
-export function attributesFromBlock({ diagram, dialect }: LinePlace, step: BoardStep): Pairs {
-  const frame = branchOf(step, dialect);
+export function attributesFromBlock({ diagram }: LinePlace, step: BoardStep): Pairs {
+  const frame = branchOf(step);
   if (frame === undefined) return [];
   const hasWaited = diagram.steps.some(
     ({ line, from, to, isReply }) =>
@@ -146,7 +142,7 @@ export function printLine({ parts, timing }: StepLine): string {
 }
 
 /** The names of all data on the board. */
-export function dataAt({ text, dialect }: LinePlace): string[] {
+export function dataAt({ text }: LinePlace): string[] {
   const board = readBoard(text);
-  return [...new Set(board.boxes.flatMap(({ name }) => rowsIn(board, name, dialect)))];
+  return [...new Set(board.boxes.flatMap(({ name }) => rowsIn(board, name)))];
 }

@@ -1,24 +1,22 @@
 import { durationSeconds, SECONDS } from "../../quantity/units.ts";
 import { blockAttributes } from "../drawing/block-attributes.ts";
 import type { Frame } from "../drawing/read-sequence.ts";
-import type { Dialect } from "../edit/dialect.ts";
 import { changeStep } from "../edit/edit-steps.ts";
 import type { Diagram, BoardStep } from "../edit/read-board.ts";
 import { TIMING } from "../phrases/timing-phrases.ts";
 import { replyBefore, setReplyFirst } from "../trace/edit-calls.ts";
 import { branchOf, setBranch, setMiss, setTimer } from "../trace/edit-frames.ts";
 import { isBesidePrevious, repeatOf, setRepeat, toggleParallel } from "../trace/wrap-steps.ts";
+import { isMissBlock, timerIn } from "../drawing/block-labels.ts";
 
 const CASES = TIMING.flatMap(({ pairs: [pair] }) => (pair?.[0] === "branch" ? pair[1] : []));
 
-export function timingOf(diagram: Diagram, step: BoardStep, dialect: Dialect): Map<string, string> {
-  const seconds =
-    step === diagram.steps[0] ? repeatOf(diagram, dialect) : ownSeconds(diagram, step, dialect);
-  const branch = caseOf(step, dialect);
+export function timingOf(diagram: Diagram, step: BoardStep): Map<string, string> {
+  const seconds = step === diagram.steps[0] ? repeatOf(diagram) : ownSeconds(diagram, step);
+  const branch = caseOf(step);
   const timing = new Map<string, string>();
   if (step.arrow === "open") timing.set("async", "yes");
-  if (step.frames.some(dialect.isMiss) && !followsOwnLookup(diagram, step, dialect))
-    timing.set("miss", "yes");
+  if (step.frames.some(isMissBlock) && !followsOwnLookup(diagram, step)) timing.set("miss", "yes");
   if (branch !== undefined) timing.set("branch", branch);
   if (isBesidePrevious(diagram, step)) timing.set("parallel", "yes");
   if (seconds !== undefined) timing.set("every", intervalText(seconds));
@@ -30,10 +28,10 @@ export function timingOf(diagram: Diagram, step: BoardStep, dialect: Dialect): M
  * Returns the condition under which a step runs, from its enclosing blocks. An `alt` branch
  * counts only if its label is a condition that kata knows.
  */
-function caseOf(step: BoardStep, dialect: Dialect): string | undefined {
+function caseOf(step: BoardStep): string | undefined {
   const knownCase = ({ label }: Frame): string | undefined =>
     CASES.find((it) => it === label.split("[]")[0]?.trim());
-  const frame = branchOf(step, dialect);
+  const frame = branchOf(step);
   if (frame === undefined) return step.frames.map(knownCase).findLast(Boolean);
   return blockAttributes(frame).length === 0 ? (knownCase(frame) ?? "[] sometimes") : undefined;
 }
@@ -42,8 +40,8 @@ function caseOf(step: BoardStep, dialect: Dialect): string | undefined {
  * Whether a step follows a second cache lookup inside a miss block, as with an origin shield: its caller was reached
  * inside that block, and has read data there. A miss of that second cache needs its own nested block.
  */
-function followsOwnLookup({ steps }: Diagram, step: BoardStep, dialect: Dialect): boolean {
-  const miss = step.frames.findLast(dialect.isMiss);
+function followsOwnLookup({ steps }: Diagram, step: BoardStep): boolean {
+  const miss = step.frames.findLast(isMissBlock);
   const earlier = steps
     .slice(0, steps.indexOf(step))
     .filter(({ frames }) => frames.some(({ line }) => line === miss?.line));
@@ -69,29 +67,21 @@ export function setTiming(
   diagram: Diagram,
   step: BoardStep,
   [name, value]: readonly [string, string | undefined],
-  dialect: Dialect,
 ): string {
   const isOn = value !== undefined;
   if (name === "async") return changeStep(text, diagram, step, { arrow: isOn ? "open" : "solid" });
   if (name === "replied") return setReplyFirst(text, diagram, step, isOn);
-  if (name === "miss" && isOn && followsOwnLookup(diagram, step, dialect))
-    return setBranch(text, diagram, step, "miss", dialect);
-  if (name === "miss") return setMiss(text, diagram, step, isOn, dialect);
-  if (name === "branch") return setBranch(text, diagram, step, value, dialect);
+  if (name === "miss" && isOn && followsOwnLookup(diagram, step))
+    return setBranch(text, diagram, step, "miss");
+  if (name === "miss") return setMiss(text, diagram, step, isOn);
+  if (name === "branch") return setBranch(text, diagram, step, value);
   if (name === "parallel") return toggleParallel(text, diagram, step);
   const seconds = durationSeconds(value ?? "") || undefined;
-  const isWhole =
-    step === diagram.steps[0] || (diagram.isJob && !ownSeconds(diagram, step, dialect));
-  return isWhole
-    ? setRepeat(text, diagram, seconds, dialect)
-    : setTimer(text, diagram, step, seconds, dialect);
+  const isWhole = step === diagram.steps[0] || (diagram.isJob && !ownSeconds(diagram, step));
+  return isWhole ? setRepeat(text, diagram, seconds) : setTimer(text, diagram, step, seconds);
 }
 
 /** The interval of a timer around a step, unless that timer repeats the whole diagram. */
-function ownSeconds(
-  { steps: [first] }: Diagram,
-  { frames }: BoardStep,
-  dialect: Dialect,
-): number | undefined {
-  return dialect.secondsIn(frames.filter(({ line }) => line !== first?.frames[0]?.line));
+function ownSeconds({ steps: [first] }: Diagram, { frames }: BoardStep): number | undefined {
+  return timerIn(frames.filter(({ line }) => line !== first?.frames[0]?.line))?.seconds;
 }

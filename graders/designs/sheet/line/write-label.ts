@@ -3,8 +3,6 @@ import { typedSteps } from "../drawing/typed-steps.ts";
 import { changeStep } from "../edit/edit-steps.ts";
 import type { BoardStep } from "../edit/read-board.ts";
 import { operationsAt } from "../reader/arrow.ts";
-import { readLabel } from "../reader/read-label.ts";
-import { usualSurroundings } from "../reader/usual-surroundings.ts";
 import { setHeld } from "../trace/edit-calls.ts";
 import { boxNamed } from "./place-step.ts";
 import type { TypedLine } from "./read-line.ts";
@@ -22,7 +20,7 @@ export function withLabel(
   start: LinePlace,
   joinedComments: readonly string[],
 ): string | undefined {
-  const { text, diagram, at: step, dialect } = place;
+  const { text, diagram, at: step } = place;
   const [from, to] = [boxNamed(text, step.from), boxNamed(text, step.to)];
   if (from === undefined || to === undefined) return undefined;
   const isNew = typeof start.at === "number";
@@ -60,31 +58,8 @@ export function withLabel(
   if (!step.isReply && typedSteps({ from, to }, message, place.subject.task) === undefined)
     return undefined;
   const isHeld = parts[0]?.words === "hold";
-  const held =
-    isHeld === (oldVerb === "hold") ? text : setHeld(text, diagram, step, isHeld, dialect);
+  const held = isHeld === (oldVerb === "hold") ? text : setHeld(text, diagram, step, isHeld);
   return changeStep(held, diagram, step, { text: printMessage(message) });
-}
-
-/**
- * Converts a line for the oldest worksheet format, whose labels are free text. Only the
- * clauses that say when a step runs are parsed.
- */
-export function asFreeText(line: TypedLine, written: string, place: LinePlace): TypedLine {
-  const timing = new Map<string, string>();
-  const words: string[] = [];
-  for (const clause of written.split(", ")) {
-    const read = readLabel(`call, ${clause}`, usualSurroundings("call"));
-    const isTiming =
-      read.timing.size > 0 &&
-      read.ignored.length + read.ambiguities.length === 0 &&
-      read.parts[0]?.attributes.size === 0;
-    if (isTiming) for (const [name, value] of read.timing) timing.set(name, value);
-    else words.push(clause);
-  }
-  const old = lineOf(place);
-  const label = words.join(", ") || (old.parts[0]?.data ?? "");
-  const kept = words.length === 0 ? old.timing : [];
-  return { ...line, label, timing: new Map([...kept, ...timing]), ignored: [], ambiguities: [] };
 }
 
 /** The words of a stored label that kata does not grade. `name` is a plain call's label, such as `POST /links`. */

@@ -17,13 +17,12 @@ import { dataFit, NAME_FIT } from "./name-fit.ts";
 const OURS = answerSheet();
 const grade = (sheet: string) =>
   gradeWorksheet(SHORTENER, parseWorksheet(sheet), {
-    hints: false,
     threshold: 60,
     skipsIncidents: true,
   });
 const renamed = (name: string) => OURS.replace(/(?<=(?:read|write|delete) )links\b/g, name);
-const readings = (sheet: string, edition?: number) =>
-  ownNamesIn(defaultSubject(SHORTENER, SHORTENER.design, edition), parseWorksheet(sheet))
+const readings = (sheet: string) =>
+  ownNamesIn(defaultSubject(SHORTENER), parseWorksheet(sheet))
     .filter(({ name }) => name !== "ranges")
     .map(({ name, data, basis }) => [name, data, basis]);
 

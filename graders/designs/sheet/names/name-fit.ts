@@ -14,11 +14,11 @@ export const NAME_FIT = { none: 0, ending: 1, synonym: 2, spelling: 3 } as const
  * `Trip` is a spelling, `rides` a synonym, and `active_rides` an ending.
  */
 export function dataFit({ system, task }: Assignment, id: string, name: string): number {
-  const { entity: entityId, synonyms = [], label = id } = task.data[id] ?? {};
+  const { entity: entityId, label = id } = task.data[id] ?? {};
   const entity = system.entities.find((it) => it.id === entityId);
   const whole = normalizeName(name);
   if (normalizeName(id) === whole) return NAME_FIT.spelling;
-  const terms = [id, entityId ?? id, entity?.name ?? id, ...synonyms, ...(entity?.synonyms ?? [])];
+  const terms = [id, entityId ?? id, entity?.name ?? id, ...(entity?.synonyms ?? [])];
   const known = new Set([...terms, label.replace(/^(?:an?|the) /, "")].map(normalizeName));
   const endings = endingsOf(name);
   if (known.has(whole) || known.has(endings[0] ?? whole)) return NAME_FIT.synonym;

@@ -11,7 +11,7 @@ import { createVariant } from "../../task/variant.ts";
 import { dataName } from "../../text/data-name.ts";
 import { parseWorksheet } from "../document/parse-worksheet.ts";
 
-const OPTIONS = { hints: false, threshold: 60, skipsIncidents: true };
+const OPTIONS = { threshold: 60, skipsIncidents: true };
 
 /**
  * By design problem, the data whose natural name kata does not match, and what happens instead: kata asks, or

@@ -37,7 +37,7 @@ test.for([
   const ours = renderMarkdown({ ...request, variant: createVariant(system) });
   const sheet = ours.replace(new RegExp(`(?<=(?:read|write|delete) )${id}\\b`, "g"), own);
   const verdictOf = (text: string) => {
-    const options = { hints: false, threshold: 60, skipsIncidents: true };
+    const options = { threshold: 60, skipsIncidents: true };
     const { total, design } = gradeWorksheet(system, parseWorksheet(text), options);
     const findings = [...design!.questions, ...design!.checks.flatMap(({ faults }) => faults)];
     return { total, rules: findings.map(({ rule }) => rule) };

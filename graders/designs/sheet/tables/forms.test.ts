@@ -2,12 +2,11 @@ import { describe, expect, test } from "vitest";
 import { PACKAGE_ROOT } from "../../../files/package-root.ts";
 import { loadSystem } from "../../authoring/open/load-system.ts";
 import { judgeDataModel } from "../../rules/tables/grade-tables.ts";
-import { FIRST_EDITION } from "../../task/editions/editions.ts";
 import { bindModel } from "./bind-model.ts";
 import { readEntities } from "./parse-entities.ts";
 
 const { entities } = loadSystem(PACKAGE_ROOT, "twitter");
-const judge = (text: string) => judgeDataModel(bindModel(text, 1, entities), FIRST_EDITION);
+const judge = (text: string) => judgeDataModel(bindModel(text, 1, entities));
 
 describe("tweets and follows in each notation", () => {
   test.each([
@@ -209,10 +208,13 @@ test("a table serves one entity, even if it has the columns of another", () => {
   expect(verdicts.filter(({ credit }) => credit > 0).map(({ id }) => id)).toEqual(["tweets"]);
 });
 
-test("one table of everything serves one entity, and the verdict says where the other columns are", () => {
-  const verdict = judge(
-    "stuff(id pk, user_id, follower_id, followee_id, name, content, created_at)",
-  );
+test("in a problem that asks nothing about its tables, one table of everything serves one entity", () => {
+  const unasked = entities.map((entity) => ({
+    ...entity,
+    columns: entity.columns.map((column) => ({ ...column, holds: undefined })),
+  }));
+  const table = "stuff(id pk, user_id, follower_id, followee_id, name, content, created_at)";
+  const verdict = judgeDataModel(bindModel(table, 1, unasked));
   expect(verdict.entities.filter(({ credit }) => credit > 0)).toHaveLength(1);
   expect(verdict.entities.some(({ merged }) => merged)).toBe(true);
 });

@@ -15,12 +15,11 @@ export function keyColumns(
 ): { key: string; column: string }[] {
   const { entity = "", shardKeys = {}, batchRows } = task.data[name] ?? {};
   const [placement] = model.placements.get(entity) ?? [];
-  const listed = Object.entries(shardKeys).flatMap(([key, { synonyms }]) => {
+  const listed = Object.keys(shardKeys).flatMap((key) => {
     const columns = placement?.entity.columns ?? [];
     const role =
       columns.find((it) => isSameKey(it.name, key)) ??
-      columns.find((it) => it.synonyms.some((word) => isSameKey(word, key))) ??
-      columns.find((it) => synonyms.some((word) => isSameKey(word, it.name)));
+      columns.find((it) => it.synonyms.some((word) => isSameKey(word, key)));
     const column = placement?.roles.get(role?.name ?? "")?.name;
     return column === undefined ? [] : { key, column };
   });

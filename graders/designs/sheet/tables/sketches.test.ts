@@ -2,7 +2,6 @@ import { expect, test } from "vitest";
 import { PACKAGE_ROOT } from "../../../files/package-root.ts";
 import { loadSystem } from "../../authoring/open/load-system.ts";
 import { type DataModelVerdict, judgeDataModel } from "../../rules/tables/grade-tables.ts";
-import { FIRST_EDITION } from "../../task/editions/editions.ts";
 import { bindModel } from "./bind-model.ts";
 import { readEntities } from "./parse-entities.ts";
 
@@ -20,7 +19,7 @@ function shape(text: string): string {
 
 function judge(system: string, text: string): DataModelVerdict {
   const { entities } = loadSystem(PACKAGE_ROOT, system);
-  return judgeDataModel(bindModel(text, 1, entities), FIRST_EDITION);
+  return judgeDataModel(bindModel(text, 1, entities));
 }
 
 test.each([

@@ -2,11 +2,11 @@ import type { Box } from "../../design/design.ts";
 import { isFiller } from "../../text/filler-words.ts";
 import { nameWords } from "../../text/names.ts";
 import { rowsIn } from "../edit/board-contents.ts";
-import { TYPED } from "../edit/dialect.ts";
 import type { Board } from "../edit/read-board.ts";
 import { isStore } from "../edit/box-roles.ts";
 import type { TracedCall } from "./calls.ts";
 import type { Access } from "./way.ts";
+import { isMissBlock } from "../drawing/block-labels.ts";
 
 /*
  * Infers cache misses while tracing. A miss that the grader would assume is written out, so that the user sees it. The
@@ -25,7 +25,7 @@ export function followsMiss(
   if (last === undefined || verb === "delete" || verb === "work") return "no";
   if (verb === "write") {
     const isFill = lookups.some(({ to, rows }) => to === target && rows.includes(row));
-    return isFill && last.step.frames.some(TYPED.isMiss) ? "yes" : "no";
+    return isFill && last.step.frames.some(isMissBlock) ? "yes" : "no";
   }
   const elsewhere = lookups.filter(({ to }) => to !== target);
   if (elsewhere.some(({ rows }) => rows.some((name) => isSameData(name, row)))) return "yes";
@@ -33,7 +33,7 @@ export function followsMiss(
   // The previous step read a cache under a different name, which may still be this data. Ask
   // the user, unless that name belongs to data in another store.
   const stores = board.boxes.filter((box) => isStore(box) && box !== last.to);
-  const stored = stores.flatMap(({ name }) => rowsIn(board, name, TYPED));
+  const stored = stores.flatMap(({ name }) => rowsIn(board, name));
   const hasOriginal = last.rows.some((copy) => stored.some((name) => isSameData(name, copy)));
   return hasOriginal ? "no" : "maybe";
 }

@@ -1,4 +1,3 @@
-import type { Dialect } from "../edit/dialect.ts";
 import { findBox, readBoard, diagramNow } from "../edit/read-board.ts";
 import type { PlainArrow } from "../edit/sketch.ts";
 import { rowsIn } from "../edit/board-contents.ts";
@@ -12,12 +11,7 @@ import type { TracePlace } from "./way.ts";
  * Called when the user drops a cache or a CDN on an arrow: makes the reads along that arrow check it first. Does
  * nothing if the cache has no data yet and the reads are of different data, since the user must choose what to cache.
  */
-export function cacheReads(
-  text: string,
-  arrow: PlainArrow,
-  name: string,
-  dialect: Dialect,
-): string {
+export function cacheReads(text: string, arrow: PlainArrow, name: string): string {
   const board = readBoard(text);
   const isAlong = ({ from, to }: PlainArrow): boolean =>
     to === arrow.to && (from === arrow.from || from === name);
@@ -25,7 +19,7 @@ export function cacheReads(
     board,
     board.diagrams.flatMap(({ steps }) => steps),
   ).filter(({ step, verb }) => verb === "read" && isAlong(step));
-  const isEmpty = rowsIn(board, name, dialect).length === 0;
+  const isEmpty = rowsIn(board, name).length === 0;
   if (isEmpty && new Set(reads.flatMap(({ rows }) => rows)).size > 1) return text;
   let result = text;
   for (const diagram of board.diagrams) {
@@ -37,7 +31,7 @@ export function cacheReads(
     for (const click of box ? clicksInFront(placeNow(), box) : []) {
       const place = placeNow();
       const [way] = findWays(place, click);
-      if (way?.before && isAlong(way.before)) result = takeWay(result, place, way, dialect);
+      if (way?.before && isAlong(way.before)) result = takeWay(result, place, way);
     }
   }
   return result;

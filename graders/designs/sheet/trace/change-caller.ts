@@ -1,7 +1,6 @@
 import type { Box } from "../../design/design.ts";
 import { printMessage } from "../drawing/step-label.ts";
 import { stepMessage } from "../edit/step-message.ts";
-import type { Dialect } from "../edit/dialect.ts";
 import { isAlong } from "../edit/edit-arrows.ts";
 import { changeStep, type NewStep, removeStep } from "../edit/edit-steps.ts";
 import { type Diagram, readBoard, type BoardStep, diagramNow } from "../edit/read-board.ts";
@@ -24,13 +23,7 @@ export function writeToRelay({ board, diagram, count }: TracePlace): TracedCall 
  * Changes a step's caller. Adds the steps needed to reach the new caller, and removes those
  * that served only to reach the old caller.
  */
-export function setCaller(
-  text: string,
-  diagram: Diagram,
-  step: BoardStep,
-  caller: Box,
-  dialect: Dialect,
-): string {
+export function setCaller(text: string, diagram: Diagram, step: BoardStep, caller: Box): string {
   const board = readBoard(text);
   const place = { board, diagram, count: diagram.steps.indexOf(step) };
   const [call] = callsIn(board, [step]);
@@ -41,8 +34,8 @@ export function setCaller(
   let result = text;
   for (const later of repeated.toReversed()) result = removeStep(result, later);
   const moved = repeated.map((it) => ({ ...it, words: it.text, waits: it.arrow === "solid" }));
-  result = changeStep(result, diagram, step, changeFor(place, call, caller, dialect));
-  result = addStepsBefore(result, place, moved.length > 0 ? moved : lead, step, dialect);
+  result = changeStep(result, diagram, step, changeFor(place, call, caller));
+  result = addStepsBefore(result, place, moved.length > 0 ? moved : lead, step);
 
   const now = diagramNow(result, diagram);
   const calls = callsIn(board, now.steps);
@@ -51,7 +44,7 @@ export function setCaller(
   );
   if (arrival === undefined || !isServer(call.from) || !onlyForwards(arrival)) return result;
   const isUsed = calls.some((it) => it.from === call.from && it.step.line >= arrival.step.line);
-  return isUsed ? result : removeTraced(result, now, arrival.step, dialect);
+  return isUsed ? result : removeTraced(result, now, arrival.step);
 }
 
 /** The steps to add so that the request reaches a new caller. They branch off the route to the old caller. */
@@ -99,12 +92,11 @@ function changeFor(
   place: TracePlace,
   { step, from, to }: TracedCall,
   caller: Box,
-  dialect: Dialect,
 ): Partial<NewStep> {
   const [plain] = stepsAlong(place, [caller, to]);
   const isFeeder = (box: Box): boolean => isStore(box) || isBroker(box);
   if (plain === undefined || ![from, caller].some(isFeeder)) return { from: caller.name };
-  const { arrow, text } = spelled(plain, place, dialect);
+  const { arrow, text } = spelled(plain, place);
   if (!isBroker(to) && !isServer(to)) return { from: caller.name, arrow };
   const pairs = stepMessage(step).parts.flatMap((part) => part.pairs ?? []);
   const detailed = printMessage({ parts: [{ words: plain.words, pairs }], comment: "" });

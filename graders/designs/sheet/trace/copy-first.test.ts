@@ -1,5 +1,4 @@
 import { expect, test } from "vitest";
-import { TYPED } from "../edit/dialect.ts";
 import { removeArrow } from "../edit/edit-arrows.ts";
 import { removeBox } from "../edit/edit-boxes.ts";
 import { removeRow } from "../edit/edit-rows.ts";
@@ -52,14 +51,14 @@ test("a CDN in front of the servers can answer a read, also one that is traced a
   expect(trace(sheet, "DB read trips #0", "CDN read trips")).toBe(text);
   const bypassed = trace(sheetWith("Rider>API Rider>CDN CDN>API API>DB"), "DB read trips #0");
   expect(linesOf(trace(bypassed, "CDN read trips"))).toEqual(linesOf(text));
-  expect(linesOf(removeRow(text, { box: "CDN", name: "trips" }, TYPED))).toEqual(
+  expect(linesOf(removeRow(text, { box: "CDN", name: "trips" }))).toEqual(
     linesOf(trace(sheet, "DB read trips #0")),
   );
 });
 
 test("a cache or a CDN that is dropped on an arrow takes its reads, unless it is unclear which", () => {
   const dropped = (text: string, from: string, to: string, name: string): string[] =>
-    linesOf(cacheReads(insertBox(text, { from, to }, name, TYPED), { from, to }, name, TYPED));
+    linesOf(cacheReads(insertBox(text, { from, to }, name), { from, to }, name));
   const read = trace(sheetWith(FRONT), "DB read trips");
   expect(dropped(read, "API", "DB", "Redis").slice(2)).toEqual(CACHED);
   const two = trace(read, "DB read users");
@@ -75,9 +74,9 @@ test("a cache or a CDN that is dropped on an arrow takes its reads, unless it is
 test("without its cache, a read no longer waits for a miss", () => {
   const text = trace(sheetWith(`${FRONT} API>Redis`), "DB read trips #1");
   for (const edited of [
-    removeTraced(text, diagramOf(text), stepOf(text, 2), TYPED),
-    removeArrow(text, { from: "API", to: "Redis" }, TYPED),
-    removeRow(text, { box: "Redis", name: "trips" }, TYPED),
+    removeTraced(text, diagramOf(text), stepOf(text, 2)),
+    removeArrow(text, { from: "API", to: "Redis" }),
+    removeRow(text, { box: "Redis", name: "trips" }),
     removeBox(text, "Redis"),
   ])
     expect(linesOf(edited).slice(2)).toEqual(["API->>DB: read trips"]);

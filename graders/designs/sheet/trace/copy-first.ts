@@ -1,6 +1,5 @@
 import type { Box } from "../../design/design.ts";
 import { rowsIn } from "../edit/board-contents.ts";
-import { TYPED } from "../edit/dialect.ts";
 import type { Board } from "../edit/read-board.ts";
 import { isBroker, isClient, isLogic, isStore } from "../edit/box-roles.ts";
 import { isLookup, isSameData } from "./cache-misses.ts";
@@ -129,7 +128,7 @@ export function entryOf(calls: readonly TracedCall[], call: TracedCall): TracedC
  */
 function copyIn(board: Board, links: Links, box: Box, row: string): string | undefined {
   if (box.kind !== "cache" && box.kind !== "cdn") return undefined;
-  const rows = rowsIn(board, box.name, TYPED);
+  const rows = rowsIn(board, box.name);
   if (rows.length > 0) return rows.find((name) => isSameData(name, row));
   return box.kind === "cdn" || [...(links.get(box) ?? [])].every(isStore) ? row : undefined;
 }

@@ -1,23 +1,16 @@
 import { printMessage } from "../drawing/step-label.ts";
 import { stepMessage } from "../edit/step-message.ts";
-import type { Dialect } from "../edit/dialect.ts";
 import { addLines, changeStep, removeStep, stepLine } from "../edit/edit-steps.ts";
 import { type Board, type Diagram, readBoard, type BoardStep } from "../edit/read-board.ts";
 import { isClient, isLogic, isServer } from "../edit/box-roles.ts";
 import { callsIn, type TracedCall } from "./calls.ts";
 
 /** Turns the calls from a client to its server into a connection that stays open (`hold`), or back into ordinary calls. */
-export function setHeld(
-  text: string,
-  diagram: Diagram,
-  step: BoardStep,
-  isHeld: boolean,
-  dialect: Dialect,
-): string {
+export function setHeld(text: string, diagram: Diagram, step: BoardStep, isHeld: boolean): string {
   let result = text;
   for (const call of connectionOf(readBoard(text), diagram, step)) {
     const pairs = stepMessage(call.step).parts.flatMap((part) => part.pairs ?? []);
-    const plain = isHeld ? dialect.spell("hold", call.to) : dialect.comment(diagram.id);
+    const plain = isHeld ? "hold" : `[] ${diagram.id}`;
     const parts = [{ words: isHeld ? "hold" : "", pairs }];
     const message = pairs.length > 0 ? printMessage({ parts, comment: "" }) : plain;
     result = changeStep(result, diagram, call.step, { text: message });

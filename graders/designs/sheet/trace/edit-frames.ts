@@ -1,33 +1,22 @@
 import type { Frame } from "../drawing/read-sequence.ts";
-import type { Dialect } from "../edit/dialect.ts";
 import { END, indentOf, oneLine } from "../edit/edit-steps.ts";
 import type { Diagram, BoardStep } from "../edit/read-board.ts";
+import { isMissBlock, timerIn } from "../drawing/block-labels.ts";
 
 /** The kinds of block that control when a step runs: `opt miss`, `loop every 30s`, and any other `opt`. */
 export type Condition = "miss" | "timer" | "branch";
 
 /** Whether a step's condition is editable. It is not if that would split an `alt`, a `par` or a shared line. */
-export function canSet(
-  { steps }: Diagram,
-  step: BoardStep,
-  condition: Condition,
-  dialect: Dialect,
-): boolean {
+export function canSet({ steps }: Diagram, step: BoardStep, condition: Condition): boolean {
   const isAlone =
     steps.filter(({ line }) => line === step.line).length === 1 &&
     step.frames.every(({ block }) => steps.every(({ line }) => line !== block));
   const isPlain = ({ keyword }: Frame): boolean => keyword === "opt" || keyword === "loop";
-  return isAlone && framesFrom(step, condition, dialect).every(isPlain);
+  return isAlone && framesFrom(step, condition).every(isPlain);
 }
 
-export function setMiss(
-  text: string,
-  diagram: Diagram,
-  step: BoardStep,
-  isMiss: boolean,
-  dialect: Dialect,
-): string {
-  return reframe(text, diagram, step, "miss", isMiss ? "opt miss" : undefined, dialect);
+export function setMiss(text: string, diagram: Diagram, step: BoardStep, isMiss: boolean): string {
+  return reframe(text, diagram, step, "miss", isMiss ? "opt miss" : undefined);
 }
 
 export function setTimer(
@@ -35,10 +24,9 @@ export function setTimer(
   diagram: Diagram,
   step: BoardStep,
   seconds: number | undefined,
-  dialect: Dialect,
 ): string {
   const opening = seconds === undefined ? undefined : `loop every ${seconds}s`;
-  return reframe(text, diagram, step, "timer", opening, dialect);
+  return reframe(text, diagram, step, "timer", opening);
 }
 
 /** Wraps a step in an `opt` with a label such as `failure`, or unwraps it if `label` is undefined. */
@@ -47,28 +35,23 @@ export function setBranch(
   diagram: Diagram,
   step: BoardStep,
   label: string | undefined,
-  dialect: Dialect,
 ): string {
-  return reframe(text, diagram, step, "branch", label && `opt ${oneLine(label)}`, dialect);
+  return reframe(text, diagram, step, "branch", label && `opt ${oneLine(label)}`);
 }
 
 /** Returns the innermost `opt` block around a step, other than one for a cache miss. */
-export function branchOf(step: BoardStep, dialect: Dialect): Frame | undefined {
-  return framesFrom(step, "branch", dialect)[0];
+export function branchOf(step: BoardStep): Frame | undefined {
+  return framesFrom(step, "branch")[0];
 }
 
 /**
  * Returns the innermost block of the given kind around a step, followed by the step's blocks
  * nested inside it. Empty if there is no such block.
  */
-function framesFrom(
-  { frames }: BoardStep,
-  condition: Condition,
-  dialect: Dialect,
-): readonly Frame[] {
+function framesFrom({ frames }: BoardStep, condition: Condition): readonly Frame[] {
   const at = frames.findLastIndex((frame) => {
-    if (condition === "timer") return dialect.secondsIn([frame]) !== undefined;
-    return dialect.isMiss(frame)
+    if (condition === "timer") return timerIn([frame])?.seconds !== undefined;
+    return isMissBlock(frame)
       ? condition === "miss"
       : condition === "branch" && frame.keyword === "opt";
   });
@@ -82,13 +65,12 @@ function reframe(
   step: BoardStep,
   condition: Condition,
   opening: string | undefined,
-  dialect: Dialect,
 ): string {
-  if (!canSet(diagram, step, condition, dialect)) return text;
+  if (!canSet(diagram, step, condition)) return text;
   const lines = text.split("\n");
   const [above, below] = [lines.slice(0, step.line - 1), lines.slice(step.line)];
   const own = lines[step.line - 1] ?? "";
-  const old = framesFrom(step, condition, dialect).map(({ block }) => lines[block - 1] ?? "");
+  const old = framesFrom(step, condition).map(({ block }) => lines[block - 1] ?? "");
   for (const line of old.toReversed()) {
     if (above.at(-1) === line) above.pop();
     else above.push(`${indentOf(line)}end`);

@@ -1,6 +1,5 @@
 import type { Box } from "../../design/design.ts";
 import { plainArrowsOf, rowsIn } from "../edit/board-contents.ts";
-import { TYPED } from "../edit/dialect.ts";
 import { type Board, findBox } from "../edit/read-board.ts";
 import { isBroker, isClient, isLogic, isServer, isStore } from "../edit/box-roles.ts";
 import { callsIn } from "./calls.ts";
@@ -63,7 +62,7 @@ export function isSource(links: Links, box: Box): boolean {
 
 /** Whether a box forwards messages: a broker, or a cache without data, such as Redis pub/sub. */
 export function isChannel(board: Board, box: Box): boolean {
-  return isBroker(box) || (box.kind === "cache" && rowsIn(board, box.name, TYPED).length === 0);
+  return isBroker(box) || (box.kind === "cache" && rowsIn(board, box.name).length === 0);
 }
 
 /**

@@ -1,14 +1,14 @@
-import type { Dialect } from "../edit/dialect.ts";
 import { lineAt, spliceLines } from "../edit/edit-lines.ts";
 import { indentOf } from "../edit/edit-steps.ts";
 import { type Diagram, type BoardStep, diagramNow } from "../edit/read-board.ts";
 import { canSet, setMiss, setTimer } from "./edit-frames.ts";
+import { isMissBlock, timerIn } from "../drawing/block-labels.ts";
 
 /**
  * Whether a step can swap with the next. Both must be in the same block, or be inside no
  * blocks other than `opt miss` and timers.
  */
-export function canSwap(diagram: Diagram, index: number, dialect: Dialect): boolean {
+export function canSwap(diagram: Diagram, index: number): boolean {
   const [a, b] = [diagram.steps[index], diagram.steps[index + 1]];
   if (a === undefined || b === undefined) return false;
   const isAlone = (step: BoardStep): boolean =>
@@ -16,17 +16,16 @@ export function canSwap(diagram: Diagram, index: number, dialect: Dialect): bool
     step.frames.every(({ line }) => line !== step.line);
   const isPlain = (step: BoardStep): boolean =>
     step.frames.length ===
-      Number(step.frames.some(dialect.isMiss)) +
-        Number(dialect.secondsIn(step.frames) !== undefined) &&
-    canSet(diagram, step, "miss", dialect) &&
-    canSet(diagram, step, "timer", dialect);
+      Number(step.frames.some(isMissBlock)) + Number(timerIn(step.frames)?.seconds !== undefined) &&
+    canSet(diagram, step, "miss") &&
+    canSet(diagram, step, "timer");
   return [a, b].every(isAlone) && (isInSameBlock(a, b) || [a, b].every(isPlain));
 }
 
 /** Swaps a step with the next. Each keeps its "only on a miss" and its timer. */
-export function swapSteps(text: string, diagram: Diagram, index: number, dialect: Dialect): string {
+export function swapSteps(text: string, diagram: Diagram, index: number): string {
   const [a, b] = [diagram.steps[index], diagram.steps[index + 1]];
-  if (a === undefined || b === undefined || !canSwap(diagram, index, dialect)) return text;
+  if (a === undefined || b === undefined || !canSwap(diagram, index)) return text;
   const put = (into: string, { line }: BoardStep, step: BoardStep): string =>
     spliceLines(into, line, 1, [indentOf(lineAt(text, line)) + lineAt(text, step.line).trim()]);
   let result = put(put(text, a, b), b, a);
@@ -40,11 +39,11 @@ export function swapSteps(text: string, diagram: Diagram, index: number, dialect
     [index, b, a],
     [index + 1, a, b],
   ] as const) {
-    const [isMiss, seconds] = [moved.frames.some(dialect.isMiss), dialect.secondsIn(moved.frames)];
-    if (isMiss !== former.frames.some(dialect.isMiss))
-      change(at, (now, step) => setMiss(result, now, step, isMiss, dialect));
-    if (seconds !== dialect.secondsIn(former.frames))
-      change(at, (now, step) => setTimer(result, now, step, seconds, dialect));
+    const [isMiss, seconds] = [moved.frames.some(isMissBlock), timerIn(moved.frames)?.seconds];
+    if (isMiss !== former.frames.some(isMissBlock))
+      change(at, (now, step) => setMiss(result, now, step, isMiss));
+    if (seconds !== timerIn(former.frames)?.seconds)
+      change(at, (now, step) => setTimer(result, now, step, seconds));
   }
   return result;
 }

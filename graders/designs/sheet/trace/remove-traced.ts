@@ -1,4 +1,3 @@
-import type { Dialect } from "../edit/dialect.ts";
 import { dropMisses } from "../edit/drop-misses.ts";
 import { removeStep } from "../edit/edit-steps.ts";
 import { keepDrawing } from "../edit/keep-drawing.ts";
@@ -9,12 +8,7 @@ import { callsIn, onlyForwards } from "./calls.ts";
  * Deletes a step, along with the forwarding steps that only led to it, and the replies from
  * boxes that are then never called.
  */
-export function removeTraced(
-  text: string,
-  diagram: Diagram,
-  step: BoardStep,
-  dialect: Dialect,
-): string {
+export function removeTraced(text: string, diagram: Diagram, step: BoardStep): string {
   const calls = callsIn(readBoard(text), diagram.steps);
   const removed = new Set([step]);
   const at = calls.findIndex((call) => call.step === step);
@@ -32,10 +26,10 @@ export function removeTraced(
     if (it.isReply && !reached.has(it.from)) removed.add(it);
     if (!it.isReply && !removed.has(it)) reached.add(it.to);
   }
-  let result = dropMisses(text, ({ line, nth }) => line === step.line && nth === step.nth, dialect);
+  let result = dropMisses(text, ({ line, nth }) => line === step.line && nth === step.nth);
   const gone = diagramNow(result, diagram).steps.filter((_, index) =>
     removed.has(diagram.steps[index] ?? step),
   );
   for (const it of gone.toReversed()) result = removeStep(result, it);
-  return keepDrawing(text, result, dialect);
+  return keepDrawing(text, result);
 }

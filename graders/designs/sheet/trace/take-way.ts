@@ -1,5 +1,4 @@
 import type { Frame } from "../drawing/read-sequence.ts";
-import type { Dialect } from "../edit/dialect.ts";
 import { addLines, addStepBeside, changeStep, type NewStep, stepLine } from "../edit/edit-steps.ts";
 import { findBox, type BoardStep, diagramNow } from "../edit/read-board.ts";
 import { spanOf, wrap } from "../edit/wrap-lines.ts";
@@ -7,22 +6,23 @@ import { callsIn } from "./calls.ts";
 import { entryOf } from "./copy-first.ts";
 import { setMiss } from "./edit-frames.ts";
 import type { TracePlace, Way, WayStep } from "./way.ts";
+import { isMissBlock, timerIn } from "../drawing/block-labels.ts";
 
 /** Inserts the steps of a chosen route into the diagram. */
-export function takeWay(text: string, place: TracePlace, way: Way, dialect: Dialect): string {
+export function takeWay(text: string, place: TracePlace, way: Way): string {
   const { diagram, count } = place;
   if (way.steps.length === 0) return text;
   if (way.before !== undefined) {
     const put = way.boxes.at(-1)?.kind === "cdn" ? putAtEntry : putInFront;
-    return put(text, place, way, way.before, dialect);
+    return put(text, place, way, way.before);
   }
   const after = diagram.steps[count - 1];
   const frames = after?.frames ?? [];
-  const lines = way.steps.map((step) => stepLine(diagram, spelled(step, place, dialect)));
-  let depth = sharedDepth(place, way, dialect);
+  const lines = way.steps.map((step) => stepLine(diagram, spelled(step, place)));
+  let depth = sharedDepth(place, way);
   if (way.missFrom !== undefined) {
     // Extend the open `opt miss` block, unless it has just read another cache, which needs a nested block.
-    const open = frames.findLastIndex(dialect.isMiss);
+    const open = frames.findLastIndex(isMissBlock);
     const isNested = open < depth && !way.steps.every(({ words }) => words.startsWith("write "));
     const isAtCache = findBox(place.board, after?.to)?.kind === "cache" && after?.arrow === "solid";
     if (way.missFrom === 0 && open >= 0 && !(isNested && isAtCache))
@@ -35,18 +35,12 @@ export function takeWay(text: string, place: TracePlace, way: Way, dialect: Dial
   return addLines(text, diagram, lines, after, depth === 0 ? Infinity : frames.length - depth);
 }
 
-function putInFront(
-  text: string,
-  place: TracePlace,
-  way: Way,
-  read: BoardStep,
-  dialect: Dialect,
-): string {
-  const longer = addStepsBefore(text, place, way.steps, read, dialect);
+function putInFront(text: string, place: TracePlace, way: Way, read: BoardStep): string {
+  const longer = addStepsBefore(text, place, way.steps, read);
   const now = diagramNow(longer, place.diagram);
   const moved = now.steps[place.diagram.steps.indexOf(read) + way.steps.length];
-  if (moved === undefined || read.frames.some(dialect.isMiss)) return longer;
-  return setMiss(longer, now, moved, true, dialect);
+  if (moved === undefined || read.frames.some(isMissBlock)) return longer;
+  return setMiss(longer, now, moved, true);
 }
 
 /** Inserts a CDN lookup at the client's call, and wraps all steps that the call triggers in `opt miss`. */
@@ -55,14 +49,13 @@ function putAtEntry(
   place: TracePlace,
   { steps: [lookup] }: Way,
   read: BoardStep,
-  dialect: Dialect,
 ): string {
   const { board, diagram } = place;
   const calls = callsIn(board, diagram.steps);
   const own = calls.find(({ step }) => step === read);
   const entry = own && entryOf(calls, own)?.step;
   if (lookup === undefined || entry === undefined) return text;
-  const asked = spelled(lookup, place, dialect);
+  const asked = spelled(lookup, place);
   const details = /\[[^\]]+\]/.exec(entry.text)?.[0] ?? "";
   const result =
     entry.to === lookup.to
@@ -91,26 +84,25 @@ export function addStepsBefore(
   place: TracePlace,
   steps: readonly WayStep[],
   next: BoardStep,
-  dialect: Dialect,
 ): string {
   let result = text;
   for (const [added, step] of steps.entries()) {
     const now = diagramNow(result, place.diagram);
     const moved = now.steps[place.diagram.steps.indexOf(next) + added];
-    if (moved) result = addStepBeside(result, now, moved, spelled(step, place, dialect), "before");
+    if (moved) result = addStepBeside(result, now, moved, spelled(step, place), "before");
   }
   return result;
 }
 
-export function spelled(step: WayStep, { board, diagram }: TracePlace, dialect: Dialect): NewStep {
+export function spelled(step: WayStep, { board, diagram }: TracePlace): NewStep {
   const { from, to, words, waits } = step;
   const box = findBox(board, to);
-  const text = box && dialect.spell(words, box);
+  const text = box && words;
   return {
     from,
     to,
     arrow: waits ? "solid" : "open",
-    text: text || dialect.comment(diagram.isJob ? "run" : diagram.id),
+    text: text || `[] ${diagram.isJob ? "run" : diagram.id}`,
   };
 }
 
@@ -118,13 +110,13 @@ export function spelled(step: WayStep, { board, diagram }: TracePlace, dialect: 
  * Returns how many of the previous step's enclosing blocks the new steps stay inside. They stay in the blocks
  * in which their first box was called, and in a timer that repeats the whole diagram.
  */
-function sharedDepth({ diagram, count }: TracePlace, { steps }: Way, dialect: Dialect): number {
+function sharedDepth({ diagram, count }: TracePlace, { steps }: Way): number {
   const earlier = diagram.steps.slice(0, count);
   const start = steps[0]?.from;
   const arrival = earlier.findLast(
     ({ from, to, isReply }) => to === start && from !== to && !isReply,
   );
-  const isTimer = (frame: Frame): boolean => dialect.secondsIn([frame]) !== undefined;
+  const isTimer = (frame: Frame): boolean => timerIn([frame])?.seconds !== undefined;
   const kept = [...(earlier[0]?.frames.filter(isTimer) ?? []), ...(arrival?.frames ?? [])];
   const frames = earlier.at(-1)?.frames ?? [];
   return frames.findLastIndex((frame) => kept.some(({ line }) => line === frame.line)) + 1;

@@ -1,7 +1,5 @@
 import { expect, test } from "vitest";
-import { ENGLISH } from "../../../compat/format-2/english-dialect.ts";
 import { plainArrowsOf, rowsIn } from "../edit/board-contents.ts";
-import { TYPED } from "../edit/dialect.ts";
 import { addJob, nameJob, removeJob } from "../edit/edit-steps.ts";
 import { readBoard } from "../edit/read-board.ts";
 import { inferredSteps } from "./calls.ts";
@@ -9,7 +7,6 @@ import { setHeld, setReplyFirst } from "./edit-calls.ts";
 import { setBranch } from "./edit-frames.ts";
 import { findOtherWays, findWays } from "./find-ways.ts";
 import { removeTraced } from "./remove-traced.ts";
-import { takeWay } from "./take-way.ts";
 import { setRepeat, toggleParallel } from "./wrap-steps.ts";
 import {
   FRONT,
@@ -57,12 +54,6 @@ test("a store relays only after it was written", () => {
   ]);
   const [way] = waysOf(trace(sheet, "DB read trips"), "Stripe");
   expect(way?.newArrows).toEqual([{ from: "API", to: "Stripe" }]);
-});
-
-test("a sheet that is read as English gets its steps in English", () => {
-  const text = trace(sheetWith(`${FRONT} DB>Kafka Kafka>Matcher Matcher>Stripe`), "DB write trips");
-  const longer = takeWay(text, placeIn(text), waysOf(text, "Stripe")[0]!, ENGLISH);
-  expect(linesOf(longer)).toContain("DB-)Kafka: outbox");
 });
 
 test("a consumer is likelier to push than the server before its queue", () => {
@@ -175,11 +166,11 @@ test("a server reads its own rows, and boxes that are clicked one by one set the
 
 test("deleting a step undoes the way there, and keeps its arrow and its row", () => {
   const text = trace(sheetWith(FRONT), "DB write trips", "S3 write maps #0");
-  const shorter = removeTraced(text, diagramOf(text), stepOf(text, -1), TYPED);
+  const shorter = removeTraced(text, diagramOf(text), stepOf(text, -1));
   expect(linesOf(shorter)).toHaveLength(3);
   expect(plainArrowsOf(readBoard(shorter))).toContainEqual({ from: "API", to: "S3" });
-  expect(rowsIn(readBoard(shorter), "S3", TYPED)).toEqual(["maps"]);
-  const empty = removeTraced(shorter, diagramOf(shorter), stepOf(shorter, -1), TYPED);
+  expect(rowsIn(readBoard(shorter), "S3")).toEqual(["maps"]);
+  const empty = removeTraced(shorter, diagramOf(shorter), stepOf(shorter, -1));
   expect(diagramOf(empty).steps).toEqual([]);
 });
 
@@ -189,7 +180,7 @@ test("each switch of a step can be switched back", () => {
   const switches: [Switch, string[]][] = [
     [(it, isOn) => setReplyFirst(it, diagramOf(it), stepOf(it, -1), isOn), ["API-->>Rider: reply"]],
     [
-      (it, isOn) => setHeld(it, diagramOf(it), stepOf(it, 0), isOn, TYPED),
+      (it, isOn) => setHeld(it, diagramOf(it), stepOf(it, 0), isOn),
       ["Rider->>Gateway: hold", "Gateway->>API: hold"],
     ],
     [
@@ -197,8 +188,7 @@ test("each switch of a step can be switched back", () => {
       ["par", "  API->>DB: write trips", "and", "  API->>Stripe: call", "end"],
     ],
     [
-      (it, isOn) =>
-        setBranch(it, diagramOf(it), stepOf(it, -1), isOn ? "failure" : undefined, TYPED),
+      (it, isOn) => setBranch(it, diagramOf(it), stepOf(it, -1), isOn ? "failure" : undefined),
       ["opt failure", "  API->>Stripe: call", "end"],
     ],
   ];
@@ -210,11 +200,9 @@ test("each switch of a step can be switched back", () => {
 
 test("new steps stay within a poll", () => {
   const text = trace(sheetWith(FRONT), "DB read trips");
-  const polled = trace(setRepeat(text, diagramOf(text), 5, TYPED), "DB write trips");
+  const polled = trace(setRepeat(text, diagramOf(text), 5), "DB write trips");
   expect(linesOf(polled).slice(-2)).toEqual(["  API->>DB: write trips", "end"]);
-  expect(setRepeat(polled, diagramOf(polled), undefined, TYPED)).toBe(
-    trace(text, "DB write trips"),
-  );
+  expect(setRepeat(polled, diagramOf(polled), undefined)).toBe(trace(text, "DB write trips"));
 });
 
 test("a push goes through a gateway that both the client and a server call", () => {

@@ -1,6 +1,5 @@
 import type { Box } from "../../design/design.ts";
 import { plainArrowsOf, rowsIn } from "../edit/board-contents.ts";
-import { TYPED } from "../edit/dialect.ts";
 import { isBroker, isClient, isLogic, isServer, isStore } from "../edit/box-roles.ts";
 import { isSameData } from "./cache-misses.ts";
 import type { Route } from "./find-routes.ts";
@@ -24,7 +23,7 @@ export function stepsAlong(
     let words = isOtherParty(board, to) ? "call other" : plainWords(from, to);
     if (isLast && accessWords && !isOwnRow) words = accessWords;
     else if (to.kind === "cdn" && access?.verb === "read") {
-      const copy = rowsIn(board, to.name, TYPED).find((row) => isSameData(row, access.row));
+      const copy = rowsIn(board, to.name).find((row) => isSameData(row, access.row));
       const isOrigin = route[at + 2] === target && isStore(target);
       if (copy !== undefined || isOrigin) words = `read ${copy ?? access.row}`;
     }

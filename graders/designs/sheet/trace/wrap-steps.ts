@@ -1,29 +1,24 @@
 import type { Frame } from "../drawing/read-sequence.ts";
-import type { Dialect } from "../edit/dialect.ts";
 import { indentOf } from "../edit/edit-steps.ts";
 import type { Diagram, BoardStep } from "../edit/read-board.ts";
 import { spanOf, unwrap, wrap } from "../edit/wrap-lines.ts";
+import { timerIn } from "../drawing/block-labels.ts";
 
 /* Edits the blocks that wrap several steps, such as `loop` and `par`. Line indexes in this file start at 0. */
 
 /** The interval in seconds at which a diagram repeats: a client's poll, or a job's schedule. */
-export function repeatOf({ steps: [first] }: Diagram, dialect: Dialect): number | undefined {
-  return dialect.secondsIn(first?.frames.slice(0, 1) ?? []);
+export function repeatOf({ steps: [first] }: Diagram): number | undefined {
+  return timerIn(first?.frames.slice(0, 1) ?? [])?.seconds;
 }
 
 /** Repeats a whole diagram. Without `seconds`, it runs once. */
-export function setRepeat(
-  text: string,
-  diagram: Diagram,
-  seconds: number | undefined,
-  dialect: Dialect,
-): string {
+export function setRepeat(text: string, diagram: Diagram, seconds: number | undefined): string {
   const [first, last] = [diagram.steps[0], diagram.steps.at(-1)];
   if (first === undefined || last === undefined) return text;
   const lines = text.split("\n");
   const opening = `loop every ${seconds}s`;
   const [start, end] = [spanOf(lines, first, 0)[0], spanOf(lines, last, 0)[1]];
-  if (repeatOf(diagram, dialect) === undefined) {
+  if (repeatOf(diagram) === undefined) {
     if (seconds !== undefined) wrap(lines, start, end, opening);
   } else if (seconds === undefined) unwrap(lines, start);
   else lines[start] = indentOf(lines[start] ?? "") + opening;

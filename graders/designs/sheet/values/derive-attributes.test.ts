@@ -19,7 +19,7 @@ function read(request: string[], job: string[] = []): Step[] {
     ...job.map((label) => `Job->>Main: ${label}`),
     "end\n```",
   ].join("\n");
-  const { paths } = readDesign(subject, withChanges(sheet, text, subject.format));
+  const { paths } = readDesign(subject, withChanges(sheet, text));
   return paths.flatMap(({ steps }) => steps).filter(({ to }) => to.name === "Main");
 }
 

@@ -3,7 +3,11 @@ import { editedSheet } from "../../../fixtures/design-sheet.ts";
 import { matrixRows } from "../../../fixtures/matrix.ts";
 import { shippedDesigns, SYSTEMS } from "../../../fixtures/replay-trials.ts";
 import { type TrueDetail, trueDetails } from "../../../fixtures/true-details.ts";
-import { unsizedAnswer, withChanges } from "../../authoring/verify/design-file.ts";
+import {
+  unsizedAnswer,
+  withChanges,
+  CHANGES_LINE_OFFSET,
+} from "../../authoring/verify/design-file.ts";
 import type { DesignVerdict } from "../../review/verdict/design-verdict.ts";
 import { judgeDesign } from "../../review/verdict/judge-design.ts";
 import { blueprintFor } from "../../review/verdict/blueprint-for.ts";
@@ -36,9 +40,9 @@ function withDetail(text: string, firstLine: number, detail: TrueDetail): string
 
 test.for(SLUGS)("%s: no true detail lowers a correct design's grade", (slug) => {
   const { subject, sheet } = editedSheet(slug, { edits: [] });
-  const { format, task } = subject;
+  const { task } = subject;
   const answer = unsizedAnswer(sheet, task);
-  const sheetOf = (text: string) => withChanges(answer, text, format);
+  const sheetOf = (text: string) => withChanges(answer, text);
   const lossesOf = (text: string) =>
     lossesIn(judgeDesign(subject, sheetOf(text), { skipsIncidents: true }));
   const worse: string[] = [];
@@ -46,11 +50,11 @@ test.for(SLUGS)("%s: no true detail lowers a correct design's grade", (slug) => 
     const before = lossesOf(text);
     expect(before.filter((loss) => loss.endsWith("failed"))).toEqual([]);
     for (const detail of trueDetails(blueprintFor(subject, sheetOf(text)))) {
-      const detailed = withDetail(text, format.changesLineOffset + 1, detail);
+      const detailed = withDetail(text, CHANGES_LINE_OFFSET + 1, detail);
       if (detailed === undefined) continue;
       expect(detailed).not.toBe(text);
       const added = lossesOf(detailed).filter((loss) => !before.includes(loss));
-      const place = `${name}:${detail.step.line - format.changesLineOffset}`;
+      const place = `${name}:${detail.step.line - CHANGES_LINE_OFFSET}`;
       if (added.length > 0) worse.push(`${place} ${JSON.stringify([detail.attributes, added])}`);
     }
   }

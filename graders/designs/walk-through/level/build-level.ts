@@ -148,8 +148,8 @@ function isDrawable({ overrides, judged }: Scene, stage: StageScene): boolean {
  * level, since any edit of the step would drop that answer.
  */
 function isOnlyStated({ worst }: Fault, { judged }: StageScene): boolean {
-  const { retiredQuestions = {}, logic } = judged.subject.task;
-  const unasked = Object.keys(retiredQuestions).filter((id) => logic?.[id] === undefined);
+  const { followUpQuestions, logic } = judged.subject.task;
+  const unasked = Object.keys(followUpQuestions).filter((id) => logic?.[id] === undefined);
   return worst.rule === "wrong-answer" && unasked.some((id) => worst.check === `question.${id}`);
 }
 

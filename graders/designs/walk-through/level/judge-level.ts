@@ -188,8 +188,8 @@ function reviewOf(
   // Until the learner adds something, answer “Which step does this?” with "no step" instead of asking.
   const verdict = hasAdded ? open : withStepsSettled(open);
   // Pass `isComputed: true` to skip the early checks, which would report the problems of later stages.
-  const findings = findingsOf({ ...verdict, isComputed: true }, calculation, subject.format).map(
-    (it) => atStepToEdit(it, blueprint),
+  const findings = findingsOf({ ...verdict, isComputed: true }, calculation).map((it) =>
+    atStepToEdit(it, blueprint),
   );
   const toDo = itemsToDo(definition, verdict, blueprint, designToDos(verdict, blueprint, findings));
   const items = [

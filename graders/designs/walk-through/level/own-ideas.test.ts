@@ -3,7 +3,6 @@ import { failuresOf } from "../../review/agenda/failures.ts";
 import { findingsOf } from "../../review/advice/findings.ts";
 import { statementOf } from "../../review/wording/word.ts";
 import { addEntries, putCache, relayChanges } from "../../sheet/build/index.ts";
-import { TYPED } from "../../sheet/edit/dialect.ts";
 import { readBoard } from "../../sheet/edit/read-board.ts";
 import { judgeSheet } from "../judge-sheet.ts";
 import { LevelBoard, levelsOf } from "../../../fixtures/level-board.ts";
@@ -23,7 +22,7 @@ function cached(): LevelBoard {
   ];
   return stage(2)
     .box("Redis", "cache")
-    .edit((text) => putCache(text, arrow, what, TYPED));
+    .edit((text) => putCache(text, arrow, what));
 }
 
 function relayed(): LevelBoard {
@@ -127,7 +126,7 @@ describe("a wrong idea fails with its own reason", () => {
     expect(board.reasons).toContain(reason);
     const { subject } = board.played.stage.judged;
     const { verdict, calculation } = judgeSheet(subject, board.text, false);
-    const findings = findingsOf(verdict, calculation, subject.format);
+    const findings = findingsOf(verdict, calculation);
     const failures = failuresOf(subject.task, calculation.blueprint, findings);
     expect(failures.find(({ finding }) => finding.check === "crash")?.sentence).toContain(reason);
   });

@@ -39,7 +39,7 @@ export function splitSteps({ section, judged }: StageScene): Withheld["steps"] {
     subject.task.logic?.[name] !== undefined &&
     valuesOf(section, "fails").includes(`question.${name}`);
   const isShown = ([name, value]: readonly [string, string]): boolean =>
-    value !== "none" && subject.task.retiredQuestions?.[name] === undefined;
+    value !== "none" && subject.task.followUpQuestions[name] === undefined;
   const stepNames = [...draft.diagrams.values()].flat();
   return stepNames.flatMap((written) => {
     if (messageIn(written).parts.every(({ pairs = [] }) => pairs.every(isShown))) return [];

@@ -1,4 +1,4 @@
-import { readFileSync } from "node:fs";
+import { readTextFile } from "../../../files/read-text-file.ts";
 import type { KataLevel } from "../../../model/kata-manifest.ts";
 import type { KataPaths } from "../../../model/kata.ts";
 import { languageOf } from "../../../model/language.ts";
@@ -9,9 +9,7 @@ import { readPythonInterface } from "../python-paths.ts";
  * A kata's levels; most have none. Indexing validated the manifest, so the schema is not loaded.
  */
 export function readLevels(paths: KataPaths): readonly KataLevel[] {
-  const { levels = [] } = JSON.parse(
-    readFileSync(paths.manifest, "utf8").replace(/^\uFEFF/, ""),
-  ) as {
+  const { levels = [] } = JSON.parse(readTextFile(paths.manifest)) as {
     readonly levels?: readonly (Omit<KataLevel, "methods"> & { methods?: string[] })[];
   };
   return levels.map((level) => ({ methods: [], ...level, task: inTermsOf(paths, level.task) }));

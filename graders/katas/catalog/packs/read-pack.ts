@@ -1,5 +1,6 @@
 import { existsSync, lstatSync, readFileSync } from "node:fs";
 import { canonicalPath } from "../../../files/canonical-path.ts";
+import { decodeText, EncodingError } from "../../../model/decode-text.ts";
 import { MAX_BYTES, formatLimit } from "../../../model/input-limits.ts";
 import { KataError } from "../../../model/kata-error.ts";
 import type { Library, Pack, PackLocation } from "../../../model/pack.ts";
@@ -77,9 +78,9 @@ function readManifest(file: string): Readonly<Record<string, unknown>> {
     throw refuse(`it is too large; the limit is ${formatLimit(MAX_BYTES.manifest)}`);
   let json: unknown;
   try {
-    json = JSON.parse(readFileSync(file, "utf8"));
+    json = JSON.parse(decodeText(readFileSync(file)));
   } catch (error) {
-    throw refuse("it is not JSON", error);
+    throw refuse(error instanceof EncodingError ? error.message : "it is not JSON", error);
   }
   const manifest = asObject(json);
   if (manifest === undefined) throw refuse("it is not an object");

@@ -5,6 +5,7 @@ import { languageOf } from "../../../model/language.ts";
 import { fileHash, referenceHash, specHash } from "../../catalog/hash/spec-hash.ts";
 import { readPythonInterface } from "../../catalog/python-paths.ts";
 import { canonicalPath } from "../../../files/canonical-path.ts";
+import { decodeLossy } from "../../../model/decode-text.ts";
 import type { ForbiddenUse } from "../../../model/forbidden-use.ts";
 import type { GradeReport } from "../../../model/grade-report.ts";
 import { KataError } from "../../../model/kata-error.ts";
@@ -65,7 +66,7 @@ export async function gradeAttempt(request: GradeRequest): Promise<GradeReport> 
     return inPythonTerms(
       report,
       readPythonInterface(kata.paths),
-      readFileSync(request.file, "utf8"),
+      decodeLossy(readFileSync(request.file)),
     );
   } finally {
     await warm.endGrade();

@@ -1,4 +1,5 @@
 import { readFileSync } from "node:fs";
+import { readTextFile } from "../../../files/read-text-file.ts";
 import { languageOf } from "../../../model/language.ts";
 import { pythonName } from "../../../model/python-names.ts";
 import { parseModule } from "../run/static/parse-module.ts";
@@ -15,7 +16,7 @@ export async function explainMissing(
   if (languageOf(file) === "python")
     return `It does not define ${missing.map(pythonName).join(", ")}. Keep the names that the stub has.`;
   const lacks = `It does not export ${missing.join(", ")}.`;
-  const program = await parseModule(readFileSync(file, "utf8"));
+  const program = await parseModule(readTextFile(file));
   if (typeof program === "string") return lacks;
   const names = program.body.flatMap(exportedBy);
   const has = names.slice(0, MAX_NAMES).join(", ") + (names.length > MAX_NAMES ? ", …" : "");

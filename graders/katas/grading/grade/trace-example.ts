@@ -1,6 +1,7 @@
 import { readFileSync } from "node:fs";
 import { findKatas, loadKataAt } from "../../catalog/catalog.ts";
 import { PACKAGE_ROOT } from "../../../files/package-root.ts";
+import { readTextFile } from "../../../files/read-text-file.ts";
 import { readPythonInterface } from "../../catalog/python-paths.ts";
 import { valueExports } from "../../catalog/stub-exports.ts";
 import { KataError } from "../../../model/kata-error.ts";
@@ -43,7 +44,7 @@ export async function traceExample(
   if (traced?.story !== undefined) {
     if (languageOf(file) !== "python") return traced.story;
     const { runInPythonTerms } = await import("../python-wording/in-python-terms.ts");
-    return runInPythonTerms(traced.story, readPythonInterface(paths), readFileSync(file, "utf8"));
+    return runInPythonTerms(traced.story, readPythonInterface(paths), readTextFile(file));
   }
   if (traced?.end.kind === "complete")
     throw new KataError("no-example", {

@@ -1,8 +1,9 @@
-import { readFileSync, statSync } from "node:fs";
+import { statSync } from "node:fs";
 import { dirname, isAbsolute, resolve } from "node:path";
 import { languageOf } from "../../../model/language.ts";
 import { importedFamilies } from "../../catalog/families.ts";
 import { canonicalPath, pathBelow, withSlashes } from "../../../files/canonical-path.ts";
+import { readTextFile } from "../../../files/read-text-file.ts";
 import type { KataPaths } from "../../../model/kata.ts";
 import type { CompiledModule, SpecCode } from "../../../model/spec-job.ts";
 import { exposeNumbers } from "./expose-numbers.ts";
@@ -41,7 +42,7 @@ export function compileSpec(
   const subjectModules = Object.entries(modules);
   const spec = idOf(paths.spec);
   if (python && languageOf(spec) === "python") {
-    const examples = readFileSync(spec, "utf8");
+    const examples = readTextFile(spec);
     return { code: { spec, subjects, modules, python: { ...python, examples } }, sources };
   }
   add(spec, [dirname(spec), ...importedFamilies(paths).map(idOf), ...Object.values(subjects)]);
@@ -64,7 +65,7 @@ function compileModule(
   within: readonly string[],
 ): CompiledModule {
   try {
-    const source = sources.get(id) ?? readFileSync(id, "utf8");
+    const source = sources.get(id) ?? readTextFile(id);
     sources.set(id, source);
     const { code, specifiers } = toJavaScript(id, source);
     const imports = specifiers.flatMap((specifier): [string, string][] => {

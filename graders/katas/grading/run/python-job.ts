@@ -1,5 +1,5 @@
-import { readFileSync } from "node:fs";
 import { basename } from "node:path";
+import { readTextFile } from "../../../files/read-text-file.ts";
 import type { KataPaths } from "../../../model/kata.ts";
 import { languageOf } from "../../../model/language.ts";
 import type { PythonJob } from "../../../model/python-job.ts";
@@ -15,8 +15,7 @@ export function pythonJob(
 ): PythonJob | undefined {
   if (!files.some((file) => languageOf(file) === "python")) return undefined;
   const described = readPythonInterface(paths);
-  const read = (file: string): string =>
-    (replaced?.get(file) ?? readFileSync(file, "utf8")).replace(/^\uFEFF/, "");
+  const read = (file: string): string => replaced?.get(file) ?? readTextFile(file);
   return {
     interface: described,
     moduleName: pythonModuleName(basename(paths.kataDir)),

@@ -1,5 +1,6 @@
-import { readFileSync, writeFileSync } from "node:fs";
+import { writeFileSync } from "node:fs";
 import { join } from "node:path";
+import { readTextFile } from "../../../files/read-text-file.ts";
 import { languageOf } from "../../../model/language.ts";
 import { exampleTestsFor } from "../../catalog/example-tests.ts";
 import { makeScratchFolder, removeScratchFolder } from "../../../files/scratch-folder.ts";
@@ -17,7 +18,7 @@ export async function runExamples(
   signal: AbortSignal,
   testsFor: (module: string) => string = (module) =>
     languageOf(module) === "python"
-      ? readFileSync(pythonPaths(paths).examples, "utf8")
+      ? readTextFile(pythonPaths(paths).examples)
       : exampleTestsFor(paths, module),
   limitMs?: number,
 ): Promise<SpecEnd> {

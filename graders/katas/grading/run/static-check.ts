@@ -4,6 +4,7 @@ import { languageOf } from "../../../model/language.ts";
 import { isOversized } from "../../catalog/attempt-size.ts";
 import { importedFamilies } from "../../catalog/families.ts";
 import { canonicalPath, isSamePath } from "../../../files/canonical-path.ts";
+import { decodeText, encodingErrorOf } from "../../../model/decode-text.ts";
 import type { ForbiddenUse } from "../../../model/forbidden-use.ts";
 import { formatLimit, MAX_BYTES, MAX_COUNT } from "../../../model/input-limits.ts";
 import type { KataPaths } from "../../../model/kata.ts";
@@ -84,8 +85,13 @@ type Checked = { denials: Denial[]; files: readonly string[]; program?: Program 
 
 async function checkFile(file: string, reach: ImportRules): Promise<Checked> {
   if (isOversized(file)) return { denials: [{ ...START, ...TOO_LARGE }], files: [] };
-  const text = readFileSync(file, "utf8");
-  if (LOOKS_LIKE_UTF_16.test(text)) return { denials: [{ ...START, ...UTF_16 }], files: [] };
+  const bytes = readFileSync(file);
+  const error = encodingErrorOf(bytes);
+  if (error !== undefined) {
+    const denial = { ...START, ...BAD_ENCODING, line: error.line, why: `the line ${error.why}` };
+    return { denials: [denial], files: [] };
+  }
+  const text = decodeText(bytes);
   // Python is checked in the worker, by its own parser.
   if (languageOf(file) === "python") return { denials: [], files: [] };
   const program = await parseModule(text);
@@ -113,13 +119,7 @@ function inOrder(found: readonly Violation[], text: string): Denial[] {
     });
 }
 
-/** UTF-16 decoded as UTF-8 starts with a garbled byte order mark, or has 0 in every other byte. */
-const LOOKS_LIKE_UTF_16 = /^\uFFFD\uFFFD|^[^]?\0[^]\0/;
-const UTF_16 = {
-  what: "UTF-16",
-  why: "attempts are read as UTF-8",
-  instead: "save the file as UTF-8",
-};
+const BAD_ENCODING = { what: "this encoding", instead: "save the file as UTF-8" };
 const TOO_DEEP = {
   what: "deep nesting",
   why: "it is nested more deeply than the tools can read",

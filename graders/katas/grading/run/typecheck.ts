@@ -3,6 +3,7 @@ import { join, resolve } from "node:path";
 import { ATTEMPT_GLOBALS, BUILT } from "../../catalog/paths.ts";
 import { valueExports } from "../../catalog/stub-exports.ts";
 import { makeScratchFolder, removeScratchFolder } from "../../../files/scratch-folder.ts";
+import { decodeLossy } from "../../../model/decode-text.ts";
 import type { TypeProblem } from "../../../model/grade-report.ts";
 import { compilerOptions, isHarmless, STUB_FALLBACK } from "../../../model/type-rules.ts";
 import { LOOSE_TYPES, withoutLooseNames } from "./loose-types.ts";
@@ -217,7 +218,7 @@ function splitMessages(output: string): string[] {
 }
 
 function exportPosition(file: string, name: string): { line: number; column: number } {
-  const lines = readFileSync(file, "utf8").split("\n");
+  const lines = decodeLossy(readFileSync(file)).split("\n");
   const index = lines.findIndex((line) =>
     new RegExp(`\\b(class|function|const)\\s+${name}\\b`).test(line),
   );

@@ -1,4 +1,4 @@
-import { readFileSync } from "node:fs";
+import { readTextFile } from "../../../files/read-text-file.ts";
 import { applyHunks, makeHunks } from "../../mistakes/edit.ts";
 import { mergeEdit } from "../../mistakes/merge-edit.ts";
 import { saveEntries, type Edit, type Entry } from "../../mistakes/mistakes-page.ts";
@@ -70,7 +70,7 @@ function* candidates(kata: Kata, edit: Edit, past: readonly string[]): Generator
   const bases = [...basesOf(kata)]
     .filter(([base]) => base === edit.base || !isCostly(base))
     .map(([base, file]) => {
-      const text = readFileSync(file, "utf8");
+      const text = readTextFile(file);
       const distance =
         base === edit.base ? -1 : makeHunks(original?.text ?? text, text).flat().length;
       return { base, text, distance };

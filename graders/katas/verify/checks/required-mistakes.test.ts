@@ -61,13 +61,10 @@ test("no-copies is not required of a cluster node", async () => {
   expect(await requiredFor("export function createNode() {}")).toEqual(["module-state"]);
 });
 
-test.each(["required-mistakes", "stock-mutants"])(
-  "a %s waiver that is not needed stays valid",
-  async (id) => {
-    const waiver = { check: id, about: "mutates-then-throws", reason: "No state." };
-    const { findings, waived } = await check("export function createNode() {}", [waiver]);
-    expect(findings).toMatchObject([{ about: "module-state" }]);
-    expect(waived).toMatchObject([{ finding: { about: waiver.about }, reason: waiver.reason }]);
-    expect(waived[0]?.finding).not.toHaveProperty("isExempt");
-  },
-);
+test("a waiver that is not needed stays valid", async () => {
+  const waiver = { check: "required-mistakes", about: "mutates-then-throws", reason: "No state." };
+  const { findings, waived } = await check("export function createNode() {}", [waiver]);
+  expect(findings).toMatchObject([{ about: "module-state" }]);
+  expect(waived).toMatchObject([{ finding: { about: waiver.about }, reason: waiver.reason }]);
+  expect(waived[0]?.finding).not.toHaveProperty("isExempt");
+});

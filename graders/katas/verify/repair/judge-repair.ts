@@ -1,5 +1,6 @@
-import { cpSync, readFileSync, writeFileSync } from "node:fs";
+import { cpSync, writeFileSync } from "node:fs";
 import { basename, dirname, join } from "node:path";
+import { readTextFile } from "../../../files/read-text-file.ts";
 import { modulesIn } from "../../catalog/paths.ts";
 import { makeScratchFolder, removeScratchFolder } from "../../../files/scratch-folder.ts";
 import { applyHunks, changesBetween, linesOf, makeHunks } from "../../mistakes/edit.ts";
@@ -37,7 +38,7 @@ export async function judgeRepair(
   signal: AbortSignal,
 ): Promise<RepairResult> {
   const { file } = report.subject;
-  const text = readFileSync(file, "utf8");
+  const text = readTextFile(file);
   const failing = failingIn(report, planted);
   const mistakes = [];
   for (const mistake of planted.mistakes) {

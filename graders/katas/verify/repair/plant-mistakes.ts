@@ -1,5 +1,5 @@
 import { createHash } from "node:crypto";
-import { readFileSync } from "node:fs";
+import { readTextFile } from "../../../files/read-text-file.ts";
 import { codeBesideStub } from "../../mistakes/convert-mistake.ts";
 import { applyHunks, linesOf } from "../../mistakes/edit.ts";
 import { type Mistake, basesOf, readMistakes } from "../../mistakes/read-mistakes.ts";
@@ -67,7 +67,7 @@ function basesWith(kata: Kata, known: readonly Mistake[], count: number): Base[]
   });
   return [...basesOf(kata)]
     .map(([name, file]) => ({
-      text: readFileSync(file, "utf8"),
+      text: readTextFile(file),
       mistakes: usable.filter(({ edit }) => edit?.base === name),
     }))
     .filter(({ mistakes }) => mistakes.length >= count)

@@ -8,6 +8,7 @@ import type { GradeReport } from "../../../model/grade-report.ts";
 import { gradeAttempt } from "../../../katas/grading/grade/grade-attempt.ts";
 import type { GradeRequest } from "../../../katas/grading/grade/grade-request.ts";
 import { mainRulesHold } from "../../../katas/grading/judge/main-rules.ts";
+import { decodeLossy } from "../../../model/decode-text.ts";
 import { languageOf } from "../../../model/language.ts";
 import { levelMinutes } from "../../history/attempts.ts";
 import { scopeOf } from "../../history/grade.ts";
@@ -43,7 +44,10 @@ export async function gradeInLevels(
     appendEvent(ctx, workspace, { event: "level", kata: kata.slug, at, passed: passedAt.push(at) });
     if (judged === levels.length) break;
     // Python has no type check that would find the next level's methods missing.
-    if (languageOf(file) === "python" && lacksLevel(readFileSync(file, "utf8"), levels, judged + 1))
+    if (
+      languageOf(file) === "python" &&
+      lacksLevel(decodeLossy(readFileSync(file)), levels, judged + 1)
+    )
       break;
     const next = await gradeAttempt({ ...request, level: judged + 1 }).catch((error) => {
       // The level stays passed, even if grading the next one is interrupted.

@@ -11,6 +11,7 @@ import type { KataOnDisk } from "../../../katas/catalog/read-index.ts";
 import { markedStatement, readFirstOf } from "../../../katas/catalog/statement-text.ts";
 import { declarationsOf, parseStatement } from "../../../katas/catalog/statement.ts";
 import { withLf } from "../../../files/line-endings.ts";
+import { readTextFile } from "../../../files/read-text-file.ts";
 import type { KataLevel } from "../../../model/kata-manifest.ts";
 import { languageOf } from "../../../model/language.ts";
 
@@ -23,7 +24,7 @@ const LOAD_TEST = /^- \*\*([\w-]+)\.\*\*/;
 
 /** The title, the opening, and the parts for levels 1 through `level`, the newest first. */
 export function statementUpTo(kata: Kata, levels: readonly KataLevel[], level: number): string {
-  const markdown = withLf(readFileSync(kata.paths.statement, "utf8"));
+  const markdown = withLf(readTextFile(kata.paths.statement));
   const { title } = parseStatement(markdown);
   const statement = markedStatement(markdown, kata.slug);
   const common = (heading: string): string => {
@@ -49,7 +50,7 @@ export function levelPart(
   levels: readonly KataLevel[],
   level: number,
 ): string {
-  const markdown = withLf(readFileSync(paths.statement, "utf8"));
+  const markdown = withLf(readTextFile(paths.statement));
   const { title = "", task = "", rules = [], properties = [] } = levels[level - 1] ?? {};
   const { rules: texts } = parseStatement(markdown);
   const statement = markedStatement(markdown, slug);
@@ -127,7 +128,7 @@ function textOfLevel(
 
 function openingOf(statement: string): Block[] {
   const [opening = ""] = statement.split(/^(?=## )/m);
-  return blocksOf(opening.replace(/^\uFEFF?# .*/m, ""));
+  return blocksOf(opening.replace(/^# .*/m, ""));
 }
 
 function blocksUnder(statement: string, heading: string): Block[] {

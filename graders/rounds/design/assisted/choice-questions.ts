@@ -1,8 +1,6 @@
 import { hasChoices, withEdits } from "../../../designs/design/open-question.ts";
 import { statementOf } from "../../../designs/review/wording/word.ts";
-import { parseWorksheet } from "../../../designs/sheet/document/parse-worksheet.ts";
 import { diagramAt, readBoard } from "../../../designs/sheet/edit/read-board.ts";
-import { taskInEdition } from "../../../designs/task/editions/task-in-edition.ts";
 import { LETTERS } from "../../../designs/task/option-letters.ts";
 import { diagnosticKey } from "../../../designs/text/diagnostic.ts";
 import { seededNumber } from "../choose-follow-up.ts";
@@ -70,8 +68,7 @@ export function taskQuestions({ system }: Session, sheet: string): ChoiceQuestio
       { ...question, text, replaces: writtenAnswer(sheet, question) },
     ]);
   };
-  const { edition = 1 } = parseWorksheet(sheet).front ?? {};
-  return Object.entries((system.design && taskInEdition(system.design, edition).questions) ?? {})
+  return Object.entries(system.design?.questions ?? {})
     .filter(([, { at }]) => at === undefined)
     .map(([id, { ask, options }]) => ({
       id,
@@ -83,11 +80,4 @@ export function taskQuestions({ system }: Session, sheet: string): ChoiceQuestio
         choose: () => tick(id, LETTERS.charAt(at)),
       })),
     }));
-}
-
-/** Whether the question belongs only to editions older than the worksheet's. */
-export function isRetired({ system }: Session, sheet: string, questionId: string): boolean {
-  const { edition = 1 } = parseWorksheet(sheet).front ?? {};
-  const task = system.design && taskInEdition(system.design, edition);
-  return Object.hasOwn(task?.retiredQuestions ?? {}, questionId);
 }

@@ -3,7 +3,6 @@ import { readChange } from "../notation/read-change.ts";
 import type { Drawing } from "../session-event.ts";
 import type { Session } from "../session.ts";
 import { viewSheet } from "../sheet-view.ts";
-import { isRetired } from "./choice-questions.ts";
 import type { Dictation } from "./dictation.ts";
 import { boxWords, drawBox, FIRST_BOX, withoutSpareClient } from "./draw-box.ts";
 import {
@@ -22,6 +21,7 @@ import { changedSteps } from "./readable-steps.ts";
 import { newAmbiguities, newProblems } from "./reading-problems.ts";
 import { Refusal, refusal } from "./refusal.ts";
 import { undoPatch } from "./sheet-revisions.ts";
+import { listRequests } from "../../../designs/sheet/edit/list-requests.ts";
 
 const PART_NAMES = {
   requirements: "the requirements",
@@ -75,8 +75,7 @@ export function drawDictation(
     !boxes.some(({ name }) => name === FIRST_BOX);
   const sheet = mayHaveSpare ? withoutSpareClient(outcome.sheet) : outcome.sheet;
   const ticks = answers.filter(
-    ({ question }) =>
-      question in (session.system.design?.questions ?? {}) && !isRetired(session, before, question),
+    ({ question }) => question in (session.system.design?.questions ?? {}),
   );
   return {
     sheet,
@@ -183,7 +182,12 @@ function itemsOf(session: Session, before: string, dictation: Dictation): Item[]
   }
   for (const path of paths) {
     const quotes = [path, ...(path.attributes ?? [])].map(({ quote }) => quote);
-    items.push({ sent: path, name: path.request, quotes, draw: (sheet) => drawPath(sheet, path) });
+    items.push({
+      sent: path,
+      name: path.request,
+      quotes,
+      draw: (sheet) => drawPath(listRequests(sheet, session.system.design), path),
+    });
   }
   for (const change of changes)
     add(change, `“${change.line}”`, (sheet) => drawChange(session, sheet, before, change.line));
@@ -191,8 +195,8 @@ function itemsOf(session: Session, before: string, dictation: Dictation): Item[]
     add(it, it.id, (sheet) => drawEstimate(session, sheet, it.id, it.figure));
   for (const it of answers)
     add(it, `the answer to ${it.question}`, (sheet, quote) =>
-      // A client may answer a question from an older edition. Keep its quote as a note.
-      isRetired(session, before, it.question)
+      // A client may answer a follow-up question, which has no place on the worksheet. Keep its quote as a note.
+      Object.hasOwn(session.system.design?.followUpQuestions ?? {}, it.question)
         ? {
             ...drawDecision(sheet, quote),
             remarks: [`This interview does not score \`${it.question}\`.`],

@@ -2,21 +2,13 @@ import { diffArrays } from "diff";
 import { sentenceOf, type SentencePart } from "../../../designs/sheet/build/sentence.ts";
 import { fenceBody } from "../../../designs/sheet/edit/edit-lines.ts";
 import { changeStep } from "../../../designs/sheet/edit/edit-steps.ts";
-import {
-  type Diagram,
-  readBoard,
-  readSheet,
-  type BoardStep,
-} from "../../../designs/sheet/edit/read-board.ts";
+import { type Diagram, readBoard, type BoardStep } from "../../../designs/sheet/edit/read-board.ts";
 import { lineOf, readingAt } from "../../../designs/sheet/line/step-line.ts";
 import type { StepPlace } from "../../../designs/sheet/line/write-label.ts";
 import { printStep, takeValues } from "../../../designs/sheet/reader/print-step.ts";
 import { unescaped } from "../../../designs/sheet/reader/unescaped.ts";
-import { editionNumbered } from "../../../designs/task/editions/editions.ts";
-import { taskInEdition } from "../../../designs/task/editions/task-in-edition.ts";
 import type { System } from "../../../designs/task/system.ts";
 import { meaningfulWords } from "../../../designs/text/filler-words.ts";
-import { formatOf } from "../../../worksheets/format-of.ts";
 
 /** How the steps of one request or job have changed, in the board's words. */
 export interface ChangedSteps {
@@ -63,7 +55,7 @@ export function withReadableLabels(system: System, sheet: string): string {
   for (const diagram of readBoard(sheet).diagrams)
     for (const step of diagram.steps.filter((it) => /\[[^\]]*=/.test(it.text))) {
       const place = placeOf(system, sheet, diagram, step);
-      if (place === undefined || !place.dialect.isTyped) continue;
+      if (place === undefined) continue;
       const { parts, timing, ambiguities, ignored, comment } = readingAt(place, step);
       if (ambiguities.length > 0) continue;
       const remark = [...ignored, comment].filter(Boolean).join(", ");
@@ -89,8 +81,7 @@ export function readSteps(system: System, sheet: string, diagram: Diagram): Read
     const { from, to } = step;
     const typed = unescaped(step.text);
     const place = placeOf(system, sheet, diagram, step);
-    if (place === undefined || !place.dialect.isTyped)
-      return { from, to, sentence: typed, comment: "" };
+    if (place === undefined) return { from, to, sentence: typed, comment: "" };
     const { parts, note } = sentenceOf(place);
     if (parts.length === 0)
       return { from, to, sentence: `“${typed}” (kata cannot read this yet)`, comment: "" };
@@ -129,8 +120,6 @@ function placeOf(
   diagram: Diagram,
   at: BoardStep,
 ): StepPlace | undefined {
-  if (system.design === undefined) return undefined;
-  const edition = editionNumbered(readSheet(text).worksheet.front?.edition);
-  const task = taskInEdition(system.design, edition.number);
-  return { text, subject: { system, task, edition }, dialect: formatOf(task).dialect, diagram, at };
+  const task = system.design;
+  return { text, subject: { system, task }, diagram, at };
 }

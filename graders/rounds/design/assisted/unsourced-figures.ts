@@ -1,7 +1,5 @@
 import { SECONDS, unitMeanings } from "../../../designs/quantity/units.ts";
 import { notationOf } from "../../../designs/render/notation.ts";
-import { readSheet } from "../../../designs/sheet/edit/read-board.ts";
-import { editionNumbered } from "../../../designs/task/editions/editions.ts";
 import { spokenQuestion } from "../probes/probe.ts";
 import type { SessionEvent } from "../session-event.ts";
 import type { Session } from "../session.ts";
@@ -32,7 +30,7 @@ export function unsourcedFigures(session: Session, sheet: string, message: strin
   const sources = [
     sheet,
     // The notation guide includes the table of machine capacities.
-    notationOf(editionNumbered(readSheet(sheet).worksheet.front?.edition)),
+    notationOf(),
     session.system.prompt,
     ...session.events.map((event) => sourceText(session, event)),
   ].join("\n");

@@ -17,9 +17,9 @@ interface ItemOption {
  */
 export function itemOptions({ design: { text, blueprint }, item }: OpenEntry): ItemOption[] {
   const id = tickedQuestionId(item);
-  const { questions, retiredQuestions } = blueprint.task;
+  const { questions, followUpQuestions } = blueprint.task;
   if (id !== undefined)
-    return ((questions[id] ?? retiredQuestions?.[id])?.options ?? []).map((option, at) => ({
+    return ((questions[id] ?? followUpQuestions[id])?.options ?? []).map((option, at) => ({
       text: option.text,
       choose: () => tickAnswer(text, id, LETTERS.charAt(at)),
     }));

@@ -2,7 +2,6 @@ import type { AgendaEntry } from "../../../designs/review/agenda/agenda.ts";
 import type { OpenItem } from "../../../designs/review/agenda/open-items.ts";
 import { messageOf } from "../../../designs/review/wording/word.ts";
 import { asSentence } from "../../../designs/text/phrases.ts";
-import { allowsExtraTurns } from "../allows-extra-turns.ts";
 import type { OwnDesign } from "../own-design.ts";
 import { adviceOn } from "../probes/advice.ts";
 import type { Probe } from "../probes/probe.ts";
@@ -98,7 +97,6 @@ function entryProbe(
   // Above mid level, let the candidate look for the failure first. Only an assistant can judge that answer.
   const isCandidateFirst =
     session.isAssisted &&
-    allowsExtraTurns(session) &&
     session.setup.level !== "mid" &&
     challenge !== undefined &&
     item.failure !== undefined &&

@@ -14,7 +14,7 @@ export function runInQuestion({
   entry,
   item,
 }: OpenEntry): Replay | undefined {
-  if (entry === undefined || report.design === null) return undefined;
+  if (entry === undefined) return undefined;
   if (known.has(entry)) return known.get(entry);
   const sheet = parseWorksheet(text);
   const { rule, line } = item?.failure?.finding ?? {};

@@ -1,12 +1,11 @@
 import { challengesOf } from "../../../designs/task/default-challenges.ts";
-import { taskInEdition } from "../../../designs/task/editions/task-in-edition.ts";
 import type { System } from "../../../designs/task/system.ts";
 import type { GuideStep } from "./guide-step.ts";
 
 /** The deep dive: one step for each of the task's challenges, in order. */
-export function challengeSteps({ design }: System, edition: number): GuideStep[] {
+export function challengeSteps({ design }: System): GuideStep[] {
   if (design === undefined) return [];
-  return challengesOf(taskInEdition(design, edition)).map((challenge) => ({
+  return challengesOf(design).map((challenge) => ({
     id: `challenge.${challenge.id}`,
     entry: challenge.id,
     section: "deepDive",

@@ -13,11 +13,8 @@ import { tailorScript } from "./tailor-script.ts";
 const session = () => newSession({ role: "friend" }, SHORTENER);
 const FRAGILE = shortenerSheet({ copies: "1", isTicked: false });
 
-test("a design from an earlier release is reviewed by its own edition's challenges", () => {
-  const { steps } = reviewDesign(
-    session(),
-    shortenerSheet({ copies: "1", isTicked: false, edition: 3 }),
-  );
+test("a failed challenge has its facts, which the question does not give away", () => {
+  const { steps } = reviewDesign(session(), shortenerSheet({ copies: "1", isTicked: false }));
   const failed = steps.find(({ state }) => state === "failed");
   expect(failed?.facts?.join()).toContain("MySQL");
   expect(failed?.say).not.toContain("MySQL");

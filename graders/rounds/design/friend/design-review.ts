@@ -45,8 +45,6 @@ export interface DesignReview {
   }[];
   readonly dataModel: string;
   readonly api: string;
-  /** The worksheet's single Mermaid diagram. Only for a worksheet without a board. */
-  readonly flowchart: string;
 }
 
 /** An in-memory session for the friend's side, where nothing is logged. */
@@ -67,7 +65,7 @@ export function reviewDesign(round: Session, sheet: string): DesignReview {
   const { rows, slots } = parseWorksheet(sheet);
   const { isDrawn } = report.diagram;
   const agenda = isDrawn ? agendaWithBases(system, sheet, report, change?.set) : [];
-  const challenges = challengeSteps(system, report.edition);
+  const challenges = challengeSteps(system);
   return {
     isDrawn,
     steps: agenda.flatMap((entry) => {
@@ -88,7 +86,6 @@ export function reviewDesign(round: Session, sheet: string): DesignReview {
     })),
     dataModel: slots.get("dataModel")?.body.trim() ?? "",
     api: slots.get("api")?.body.trim() ?? "",
-    flowchart: slots.get("diagram")?.body.trim() ?? "",
   };
 }
 

@@ -3,9 +3,11 @@ import { findSystems } from "../../../designs/task/find-systems.ts";
 import { openSystem } from "../../../designs/authoring/open/open-system.ts";
 import { PACKAGE_ROOT } from "../../../files/package-root.ts";
 import { SHORTENER } from "../../../fixtures/round-sheets.ts";
-import { newSession, SCRIPTED_TWITTER } from "../../../fixtures/typed-session.ts";
+import { newSession, TWITTER } from "../../../fixtures/typed-session.ts";
 import { interviewGuide } from "./interview-guide.ts";
 import { twistIndex } from "./twist-step.ts";
+
+const UNCHALLENGED = { ...TWITTER, design: { ...TWITTER.design, challenges: undefined } };
 
 const guideTo = (setup = {}, system = SHORTENER) =>
   interviewGuide(newSession({ role: "friend", ...setup }, system));
@@ -47,19 +49,15 @@ test("the twist in the script is the one that the candidate applies", () => {
   expect(new Set(indexes).size).toBeGreaterThan(1);
 });
 
-test("without challenges, a longer round plans more questions, and only a senior candidate leads the deep dive", () => {
+test("without challenges, a longer round plans more questions", () => {
   const planned = (setup: object) =>
-    guideTo(setup, SCRIPTED_TWITTER).steps.flatMap(({ id, isSpare }) =>
-      isSpare === true ? [] : id,
-    );
+    guideTo(setup, UNCHALLENGED).steps.flatMap(({ id, isSpare }) => (isSpare === true ? [] : id));
   expect(planned({ minutes: 90 }).length).toBeGreaterThan(planned({ minutes: 35 }).length);
-  expect(planned({ level: "senior" })).toContain("lead");
-  expect(planned({ level: "mid" })).not.toContain("lead");
 });
 
-test("a system without a design or a walk-through has a diagram, and expectations from its rubric", () => {
-  const { ours, expectations } = guideTo({}, SCRIPTED_TWITTER);
-  for (const { label } of SCRIPTED_TWITTER.components) expect(ours.diagram).toContain(label);
+test("a system without challenges or a walk-through has a diagram, and expectations from its rubric", () => {
+  const { ours, expectations } = guideTo({}, UNCHALLENGED);
+  expect(ours.diagram).toContain("Post a tweet:");
   expect(expectations[0]).toBe(
     "**Problem exploration:** finds the constraints that shape the design and writes them down.",
   );

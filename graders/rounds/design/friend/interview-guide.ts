@@ -62,7 +62,7 @@ export function interviewGuide(session: Session, walkThrough?: WalkThrough): Int
     title: system.title,
     task: system.prompt,
     features: system.requirements.filter((it) => scopeOf(it) === "functional").map((it) => it.text),
-    topics: (system.design?.challenges ?? system.deepDives ?? []).map(({ title }) => title),
+    topics: (system.design.challenges ?? []).map(({ title }) => title),
     hardParts: hardDecisions(system.decisions).map(({ question, choice, because }) => ({
       question,
       answer: `We choose "${choice}", because ${because}.`,

@@ -9,24 +9,21 @@ import { estimateProbe } from "../probes/write-probe.ts";
 import type { Session } from "../session.ts";
 import type { GuideStep } from "./guide-step.ts";
 import { spokenRange } from "./spoken-range.ts";
-import { editionNumbered } from "../../../designs/task/editions/editions.ts";
 
 type OpeningStep = Omit<GuideStep, "section">;
 
-const OPENINGS: Readonly<Record<SectionId, (session: Session) => OpeningStep[]>> = {
+const OPENINGS: Readonly<Partial<Record<SectionId, (session: Session) => OpeningStep[]>>> = {
   requirements,
   estimates,
   dataModel,
   api,
   highLevel,
-  deepDive,
-  bottlenecks,
   wrapUp,
 };
 
 /** What every interview asks in a section, before any follow-up. */
 export function openingSteps(session: Session, section: SectionId): GuideStep[] {
-  return OPENINGS[section](session).map((step) => ({ ...step, section }));
+  return (OPENINGS[section]?.(session) ?? []).map((step) => ({ ...step, section }));
 }
 
 function requirements({ system }: Session): OpeningStep[] {
@@ -107,8 +104,8 @@ function api({ system }: Session): OpeningStep[] {
       id: "api",
       say: "Now write the API for the main actions. What does each call take, and what does it return?",
       advice: "Any style is fine, as long as each call has what it needs.",
-      listenFor: coreOperations(system, editionNumbered(system.design?.edition ?? 1)).flatMap(
-        ({ label, required }) => (required ? `a call for: ${label}` : []),
+      listenFor: coreOperations(system).flatMap(({ label, required }) =>
+        required ? `a call for: ${label}` : [],
       ),
       hint: "Write one call for each thing that a user does.",
       skill: "apis",
@@ -117,13 +114,10 @@ function api({ system }: Session): OpeningStep[] {
   ];
 }
 
-function highLevel({ system: { design, flows }, setup }: Session): OpeningStep[] {
-  const paths =
-    design === undefined
-      ? flows.filter(({ critical }) => critical).map(({ label }) => label)
-      : (design.coreRequests ?? Object.keys(design.requests)).map(
-          (id) => design.requests[id]?.label,
-        );
+function highLevel({ system: { design }, setup }: Session): OpeningStep[] {
+  const paths = (design.coreRequests ?? Object.keys(design.requests)).map(
+    (id) => design.requests[id]?.label,
+  );
   const send = {
     id: "send",
     say: 'Please press "Send my design", and send me the message.',
@@ -147,45 +141,6 @@ function highLevel({ system: { design, flows }, setup }: Session): OpeningStep[]
       aid: "ourDesign",
     },
     ...(setup.role === "friend" ? [send] : []),
-  ];
-}
-
-/** A generic deep-dive question. Like `bottlenecks`, only for a problem without challenges. */
-function deepDive({ system, setup }: Session): OpeningStep[] {
-  if (setup.level === "mid" || system.design !== undefined) return [];
-  return [
-    {
-      id: "lead",
-      say: "Which part of this design is the hardest to get right? Take me through it in depth.",
-      advice: "At this level, the candidate should lead. Let them choose, and keep asking why.",
-      listenFor: [
-        "they choose a part with real risk",
-        "they explain how it works, and do not just name a product",
-        "they compare it with another way",
-      ],
-      hint: "Where could this design lose data, or fall behind?",
-    },
-  ];
-}
-
-function bottlenecks({ system }: Session): OpeningStep[] {
-  if (system.design !== undefined) return [];
-  return [
-    {
-      id: "failures",
-      say: "Back to the first requirements. What breaks first at ten times their load? And which box can you least afford to lose?",
-      advice:
-        "The good answer lists the risks of our design. Theirs may have others, so judge their reasons.",
-      listenFor: [
-        "they name a box, and say what runs out there",
-        "they say what users notice when a box fails",
-        "their fix is more specific than adding servers",
-      ],
-      hint: "Go through your boxes one by one. What happens to a request if that box is gone?",
-      answer: system.bottlenecks
-        .map(({ say, fixes }) => `${say} What helps: ${fixes.map((it) => it.say).join("; ")}.`)
-        .join("\n"),
-    },
   ];
 }
 

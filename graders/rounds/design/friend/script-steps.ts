@@ -27,7 +27,7 @@ export function scriptSteps(session: Session): GuideStep[] {
     listenFor: [],
   };
   const diveSection = plan.find(({ id }) => id === "deepDive") ?? twistSection;
-  const challenges = challengeSteps(system, system.design?.edition ?? 1);
+  const challenges = challengeSteps(system);
   const steps = plan.flatMap((section) => {
     const twist = section === twistSection ? twistStep(session, section.id) : undefined;
     const dive =

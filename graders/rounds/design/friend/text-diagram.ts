@@ -1,7 +1,4 @@
-import { formatOf } from "../../../worksheets/format-of.ts";
-import type { System } from "../../../designs/task/system.ts";
 import type { Variant } from "../../../designs/task/variant.ts";
-import { editionForNewSheets } from "../../../designs/task/editions/task-in-edition.ts";
 import type { Step } from "../../../designs/design/design.ts";
 import { calculateOurs } from "../../../designs/review/verdict/our-design.ts";
 import { subjectFor } from "../../../designs/review/verdict/subject-for.ts";
@@ -15,10 +12,7 @@ interface Arrow {
 /** The reference design as plain text: a call tree for each main request. */
 export function textDiagram({ system, values }: Variant): string {
   const { design: task } = system;
-  if (task === undefined) return componentTree(system);
-  const format = formatOf(task);
-  const edition = editionForNewSheets(task, format);
-  const { blueprint } = calculateOurs(subjectFor(system, task, values, format, edition));
+  const { blueprint } = calculateOurs(subjectFor(system, task, values));
   const trees = (task.coreRequests ?? Object.keys(task.requests)).map((id) => {
     const steps = blueprint.route(id)?.steps ?? [];
     const after = (parent: Step): Arrow[] =>
@@ -42,28 +36,6 @@ function stepLabel({ to, verb, name, isDelete, branch }: Step): string {
   const action = name === "" ? "" : `: ${isDelete === true ? "delete" : verb} ${name}`;
   const condition = { always: "", miss: " (after a cache miss)", rare: " (rarely)" }[branch];
   return to.name + action + condition;
-}
-
-/** The call tree for a problem that has only a static diagram. Each box's calls are listed once. */
-function componentTree({ components, edges }: System): string {
-  const listed = new Set<string>();
-  const labelOf = (id: string): string => components.find((it) => it.id === id)?.label ?? id;
-  const arrowsFrom = (id: string): Arrow[] => {
-    if (listed.has(id)) return [];
-    listed.add(id);
-    return edges
-      .filter(({ from }) => from === id)
-      .map(({ to, label, async }) => ({
-        label: label === undefined ? labelOf(to) : `${labelOf(to)}: ${label}`,
-        isHandOff: async,
-        next: arrowsFrom(to),
-      }));
-  };
-  const isCalled = (id: string): number => Number(edges.some(({ to }) => to === id));
-  return components
-    .toSorted((a, b) => isCalled(a.id) - isCalled(b.id))
-    .flatMap(({ id, label }) => (listed.has(id) ? [] : [label, ...branches(arrowsFrom(id))]))
-    .join("\n");
 }
 
 function branches(arrows: readonly Arrow[]): string[] {

@@ -18,6 +18,8 @@ import type { Due, UntimedEvent } from "../session-event.ts";
 import type { OpenProbe, Session } from "../session.ts";
 import type { SheetView } from "../sheet-view.ts";
 import { isAboutRight } from "./next-probe.ts";
+import { Blueprint } from "../../../designs/calculate/blueprint.ts";
+import { readDesign } from "../../../designs/sheet/read-design.ts";
 
 /** Idle timeouts: for a prediction, for a change, for more of an answer, and when time is short. */
 const PATIENCE_MS = { prediction: 90_000, change: 240_000, moreTalk: 30_000, hurried: 60_000 };
@@ -140,8 +142,8 @@ function unfinishedSpeech({ design, entry }: OpenEntry): string {
       definitionOf(design, entry)?.requests.includes(id) === true,
   );
   if (begun.length === 0) return "";
-  const { format, task } = subject;
-  const whole = new format.Blueprint(subject, format.read(subject, parseWorksheet(text)), []);
+  const { task } = subject;
+  const whole = new Blueprint(subject, readDesign(subject, parseWorksheet(text)), []);
   const lacks = begun.map(({ id }) => {
     const [step] = whole.route(id)?.missingSteps ?? [];
     const request = `I cannot follow “${task.requests[id]?.label ?? id}” to its end.`;

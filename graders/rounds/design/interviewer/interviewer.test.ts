@@ -12,7 +12,7 @@ import {
 } from "../../../fixtures/typed-session.ts";
 import { renderMarkdown } from "../../../worksheets/render-markdown.ts";
 import { completeSheet, gradeSheet } from "../grade-round.ts";
-import { roundReport } from "../report/round-report.ts";
+import { roundReport, scoreParts } from "../report/round-report.ts";
 import { scoreRound } from "../report/score-round.ts";
 import { roundSheet } from "../round-sheet.ts";
 import type { SessionEvent } from "../session-event.ts";
@@ -106,33 +106,6 @@ describe("about a design", () => {
     expect(said.at(-1)).toMatch(/^A requirement changes: .*What does that change in your design\?/);
   });
 
-  test("in edition 3, the question about growth is only about the boxes that the candidate sized", async () => {
-    const lines: Line[] = [
-      [1, "ready"],
-      [2, "web"],
-    ];
-    const { said } = await hold(lines, shortenerSheet({ edition: 3 }));
-    expect(said[0]).toBe("What gives way first at ten times the traffic: Web, Redis or MySQL?");
-    // MySQL is fuller today, but its batched writes do not grow with the traffic.
-    expect(said[1]).toMatch(/^Yes, Web\. .* at 11 times today's peak traffic/);
-  });
-
-  test("in edition 3, it asks for a missing size before it judges, and the first design has that size", async () => {
-    const sound = shortenerSheet({ edition: 3 });
-    const { said, session } = await hold(
-      [
-        [1, "ready"],
-        [2, { sheet: sound }],
-        [3, "time"],
-      ],
-      shortenerSheet({ copies: "", edition: 3 })
-        .replace("| 30 |", "| |")
-        .replace("| 1 | 2 |", "| | |"),
-    );
-    expect(said[0]).toMatch(/Web .* How many machines does it need\?$/);
-    expect(scoreRound(session, sound).first?.design?.missedGates).toEqual([]);
-  });
-
   test("a hint is about the open question", async () => {
     const { said } = await hold(
       [
@@ -148,7 +121,7 @@ describe("about a design", () => {
     const { session } = await hold([...MEND, [5, "/done"]], ONE_COPY);
     const score = scoreRound(session, SOUND);
     const part = (title: string) =>
-      JSON.stringify(roundReport(session, score).find((it) => it.title === title));
+      JSON.stringify(roundReport(session, scoreParts(score)).find((it) => it.title === title));
     expect(score.first!.total.points).toBeLessThan(score.points);
     expect(part("First and final design")).toMatch(/"MySQL","sql 1 × 1, \d+% at peak","sql 1 × 3/);
 
@@ -229,7 +202,7 @@ describe("estimates", () => {
     expect(completeSheet(session, edited)).toBe(edited);
   });
 
-  test("in edition 3, the sheet explains the IDs that its task uses", () => {
+  test("the sheet explains the IDs that its task uses", () => {
     const system = loadSystem(PACKAGE_ROOT, "uber");
     const variant = createVariant(system);
     const sheet = roundSheet(
@@ -240,7 +213,6 @@ describe("estimates", () => {
         prefix: "decimal",
         hints: false,
         katas: [],
-        edition: 3,
       }),
     );
     expect(sheet.match(/^- `\w+`: [A-Z].*/gm)).toEqual(["- `rideRps`: Rides booked per second"]);

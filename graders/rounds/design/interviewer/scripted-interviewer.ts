@@ -14,7 +14,7 @@ import { hearPlainCommand, nextSection } from "./plain-commands.ts";
 
 /**
  * An interviewer with a fixed schedule: follow-ups at even intervals, and the twist at a set time. Used to prompt a
- * human interviewer, and for problems whose designs kata cannot compute.
+ * human interviewer.
  */
 export const SCRIPTED_INTERVIEWER: Interviewer = {
   watchesSheet: false,

@@ -12,7 +12,7 @@ import { weakPoints } from "../probes/weak-points.ts";
 import { discussionOf } from "../report/discussion.ts";
 import { scoreRound } from "../report/score-round.ts";
 import { isSessionEvent } from "../session-log.ts";
-import { cellText, partText } from "../sheet-entries.ts";
+import { partText } from "../sheet-entries.ts";
 import { viewSheet } from "../sheet-view.ts";
 import { speechFor } from "./speech-for.ts";
 import { currentSearch } from "./ask-question.ts";
@@ -96,19 +96,6 @@ test("a table that is pasted into a terminal arrives line by line", async () => 
   );
 });
 
-test("in edition 3, a box that no traffic fills gets no question about growth", () => {
-  const sheet = shortenerSheet({ edition: 3 })
-    .replace("| 30 |", "| |")
-    .replace("| 1 | 2 |", "| | |")
-    .replace("| Kafka |", "| Counts | sql | | 1 | 3 | |\n| Kafka |")
-    .replace("| MySQL | sql | | 1 | 3 |", "| MySQL | sql | | | |")
-    .replace(/MySQL: (write|read) clicks/g, "Counts: write clicks")
-    .replace("Client->>Web: stats\nWeb->>Counts: write clicks", "");
-  const { design } = gradeNow(newSession({}, SHORTENER), sheet);
-  expect(design?.isComputed).toBe(true);
-  expect(design?.weakest).toBeUndefined();
-});
-
 test("a sentence that names a box is no prediction, and its number is", async () => {
   const round = begin(
     shortenerSheet().replace("| Counter | worker | |", "| Counter | worker | 40 |"),
@@ -165,34 +152,11 @@ test("after the last estimate the floor says how to go on, and an empty part is 
   expect(round.session.section.id).toBe("api");
 });
 
-test("in edition 3, a bare number answers the question about machines, and is graded", async () => {
-  const round = begin(
-    shortenerSheet({ copies: "", edition: 3 })
-      .replace("| 30 |", "| |")
-      .replace("| 1 | 2 |", "| | |"),
-  );
-  await round.passUntil("entry.load");
-  await round.say("6");
-  expect(cellText(round.sheet, "Web", "machines")).toBe("6");
-});
-
 test("a store's size takes its units", async () => {
   const round = begin(unsizedShortenerSheet());
   await round.passUntil("entry.manyLinks");
   await round.say("3 replicas", "mysql: 4 shards and partition key key");
   expect(round.sheet).toContain("| MySQL | sql | | 4 | 3 | key |");
-});
-
-test("in edition 3, a question that alone keeps the design from a pass comes before the end, and its first answer counts", async () => {
-  const round = begin(
-    shortenerSheet({ isTicked: false, edition: 3 }).replace(
-      "[ ] a. The cached",
-      "[x] a. The cached",
-    ),
-  );
-  await round.say("/done", "1", "3");
-  const { first, final } = scoreRound(round.session, round.sheet);
-  expect([round.session.isDone, first?.reached, final.reached]).toEqual([false, false, true]);
 });
 
 test("an answer that was given aloud, or any typed one, is left to the candidate's rating", async () => {
@@ -216,8 +180,8 @@ test("a line in English is cleared up first, and keeps its words", async () => {
   expect(round.sheet).toContain("write links // jot down the link");
 });
 
-test("in edition 3, the open question of an older log takes its option, and the challenges follow", async () => {
-  const round = begin(shortenerSheet({ edition: 3 }).replace(", mode=insert", ""));
+test("the open question of an older log takes its option, and the challenges follow", async () => {
+  const round = begin(shortenerSheet().replace(", mode=insert", ""));
   const { session } = round;
   const { key } = weakPoints(gradeNow(session, round.sheet))[0]!;
   const probe = {
@@ -233,6 +197,6 @@ test("in edition 3, the open question of an older log takes its option, and the 
   session.apply({ at: 0, kind: "snapshot", of: "unasked", text: round.sheet });
   session.apply({ at: 0, kind: "probe", probe });
   await round.say("2");
-  expect(firstSheet(session, round.sheet)).toBe(shortenerSheet({ edition: 3 }));
-  expect(session.open?.probe.entry).toBe("load");
+  expect(firstSheet(session, round.sheet)).toBe(shortenerSheet());
+  expect(session.open?.probe.entry).toBe("sameKey");
 });

@@ -98,7 +98,7 @@ function linePlace(
   diagram: Diagram,
   at: BoardStep | number,
 ): LinePlace {
-  return { text, subject, dialect: subject.format.dialect, diagram, at, keepsClauses: true };
+  return { text, subject, diagram, at, keepsClauses: true };
 }
 
 function stepText(place: LinePlace, { from, to }: BoardStep): string {
@@ -170,13 +170,13 @@ function withNewJob(design: OwnDesign, firstStep: string): DesignChange | undefi
 }
 
 function withStepMoved(
-  { text: before, diagram, dialect }: LinePlace,
+  { text: before, diagram }: LinePlace,
   from: number,
   to: number,
 ): DesignChange {
   let text = before;
   for (let at = from; at !== to; at += Math.sign(to - from)) {
-    const swapped = swapSteps(text, diagramNow(text, diagram), to < from ? at - 1 : at, dialect);
+    const swapped = swapSteps(text, diagramNow(text, diagram), to < from ? at - 1 : at);
     if (swapped === text) return { reading: "That step cannot move there." };
     text = swapped;
   }

@@ -7,7 +7,7 @@ import { adviceOn } from "./advice.ts";
 import { lastingKey } from "./lasting-key.ts";
 import { keyOf } from "./probe.ts";
 
-/** A fault or an open question. The reports of finished interviews of editions 1 to 3 are computed from these. */
+/** A fault or an open question. */
 export interface WeakPoint {
   readonly key: string;
   readonly check: Check;

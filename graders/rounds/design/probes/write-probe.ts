@@ -1,7 +1,6 @@
 import { parseFormula } from "../../../designs/quantity/parse-formula.ts";
 import { assumptionRows, estimateRows } from "../../../designs/render/number-rows.ts";
 import type { DesignVerdict } from "../../../designs/review/verdict/design-verdict.ts";
-import { statementOf, textOf } from "../../../designs/review/wording/word.ts";
 import { keyEstimates } from "../../../designs/task/key-estimates.ts";
 import type { System } from "../../../designs/task/system.ts";
 import { createVariant } from "../../../designs/task/variant.ts";
@@ -11,7 +10,6 @@ import { changeText } from "../speech.ts";
 import { adviceOn } from "./advice.ts";
 import { growthOutcome } from "./growth-outcome.ts";
 import type { Probe } from "./probe.ts";
-import type { WeakPoint } from "./weak-points.ts";
 
 /** The most boxes that a prediction offers: first the overloaded boxes, then the busiest others. */
 const MAX_CHOICES = 5;
@@ -74,18 +72,6 @@ export function twistProbe(session: Session): Probe {
     worked:
       worked && `This answer starts from our design, so yours may need other changes. ${worked}`,
   };
-}
-
-/** What goes wrong, with the request or test concerned. Omits a failure's hint, which an interview gives later. */
-export function faultText({ check, fault }: WeakPoint): string {
-  const [family, name] = check.id.split(".");
-  const statement = statementOf(fault);
-  if (family === "request")
-    return fault.isQuestion === true
-      ? `About \`${name}\`: ${textOf(fault, "assistant")}`
-      : `I follow \`${name}\` through your boxes. ${statement}`;
-  if (family === "question" && fault.asks === undefined) return `${check.label} ${statement}`;
-  return fault.isQuestion === true ? textOf(fault, "assistant") : `${check.label}: ${statement}`;
 }
 
 /** Builds a prediction question. Offers boxes to pick from if the check asks which box fails. */

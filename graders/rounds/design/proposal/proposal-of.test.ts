@@ -232,7 +232,7 @@ test("a wrong idea gets no question that would give its flaw away", () => {
   const quote = "Just write the link";
   const paths = [{ request: "shorten", steps: ["Web->>MySQL: write links"], replaces: [2], quote }];
   const { sheet, blanks } = propose(quote, { paths });
-  const session = sessionOfWords({ system: SHORTENER, sheet, words: quote });
+  const session = sessionOfWords({ system: SHORTENER, words: quote });
   expect(stepQuestions(session, sheet).length).toBeGreaterThan(
     stepQuestions(session, SHEET).length,
   );

@@ -1,6 +1,4 @@
-import { parseWorksheet } from "../../../designs/sheet/document/parse-worksheet.ts";
 import type { System } from "../../../designs/task/system.ts";
-import { atVersion } from "../../../worksheets/worksheet-versions.ts";
 import type { Session } from "../session.ts";
 import { startSession } from "../start-session.ts";
 import { type ChangedFlow, changedFlows } from "./changed-flows.ts";
@@ -33,9 +31,8 @@ export function readTranslation(translated: Translated): ReadTranslation {
 }
 
 /** An in-memory session with the user's words as its only turn, since the assistant's drawing code needs a session. */
-export function sessionOfWords({ system, sheet, words }: Omit<Translated, "translation">): Session {
-  const version = parseWorksheet(sheet).front?.version ?? system.version;
-  const session = startSession(atVersion(system, version), {
+export function sessionOfWords({ system, words }: Pick<Translated, "system" | "words">): Session {
+  const session = startSession(system, {
     minutes: 45,
     level: "senior",
     role: "solo",

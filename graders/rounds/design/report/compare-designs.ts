@@ -11,7 +11,7 @@ import type { WorksheetReport } from "../../../designs/review/points/worksheet-r
 import type { System } from "../../../designs/task/system.ts";
 import { sheetSubject } from "../../../worksheets/sheet-subject.ts";
 import type { ReportPart } from "./report-part.ts";
-import { pointsOf, type RoundScore } from "./score-round.ts";
+import type { RoundScore } from "./score-round.ts";
 import { obstacleOf, sheetAgenda } from "./sheet-agenda.ts";
 import { REQUESTS_ENTRY } from "../../../designs/review/agenda/agenda.ts";
 
@@ -26,20 +26,16 @@ export function compareDesigns(score: RoundScore): ReportPart[] {
     const rows = names
       .map((name) => [name, ...sides.map((side) => side.get(name) ?? "-")])
       .filter(keep);
-    const head = score.isByChallenges
-      ? [title, "first", "final"]
-      : [title, `first (${pointsOf(first)} points)`, `final (${pointsOf(final)} points)`];
     return rows.length === 0
       ? []
       : [
           {
-            head,
+            head: [title, "first", "final"],
             rows: rows.map(([name = "", a = "", b = ""]) => [name, a, a === b ? "the same" : b]),
           },
         ];
   };
-  const pathsIn = (sheet: string): Side =>
-    requestsOf(score.system, sheet, score.isByChallenges ? (sheets.first ?? sheet) : sheet);
+  const pathsIn = (sheet: string): Side => requestsOf(score.system, sheet, sheets.first ?? sheet);
   const [firstPaths, finalPaths] = [pathsIn(sheets.first ?? ""), pathsIn(sheets.final)];
   const blocks = [
     "This compares only what was drawn. The first design includes the details that you gave later for the first time.",
@@ -51,8 +47,7 @@ export function compareDesigns(score: RoundScore): ReportPart[] {
       "test",
       [faultsOf(first, final), faultsOf(final, first)],
       ([, ...sides]) =>
-        sides.some((it) => ![HOLDS, OPEN, UNTESTED, "-"].includes(it)) ||
-        (score.isByChallenges && sides[1] === OPEN),
+        sides.some((it) => ![HOLDS, OPEN, UNTESTED, "-"].includes(it)) || sides[1] === OPEN,
     ),
   ];
   return [{ title: "First and final design", blocks }];
@@ -101,9 +96,7 @@ function requestsOf(system: System, sheet: string, first: string): Side {
   const subject = sheetSubject(system, parseWorksheet(sheet));
   const requests = new Map<string, string>();
   for (const diagram of readBoard(sheet).diagrams.filter(({ steps }) => steps.length > 0)) {
-    const actions = subject
-      ? actionsIn({ subject, dialect: subject.format.dialect }, sheet, diagram)
-      : [];
+    const actions = subject ? actionsIn({ subject }, sheet, diagram) : [];
     const lines = diagram.steps.map((step, at) => {
       const own = actions.filter((it) => it.place.at === step && it.own !== undefined);
       const words =

@@ -6,7 +6,6 @@ export type Block =
 
 /** The titles of report parts. A union type, because callers select parts by title. */
 export type PartTitle =
-  | "What was found"
   | "Where the points come from"
   | "First and final design"
   | "Deep dive"

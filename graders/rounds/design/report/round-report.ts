@@ -13,11 +13,11 @@ import { assistantNoun } from "../assisted/assistant-noun.ts";
 const MINUTE_MS = 60_000;
 
 /**
- * The details of an interview. They depend only on the events and the final worksheet, so killing and resuming a
- * session does not change them.
- * @param score undefined if the worksheet cannot be read
+ * The details of an interview. They depend only on its events and its grade, so killing and resuming a session does
+ * not change them.
+ * @param ofScore the result of `scoreParts`
  */
-export function roundReport(session: Session, score: RoundScore | undefined): ReportPart[] {
+export function roundReport(session: Session, ofScore: readonly ReportPart[]): ReportPart[] {
   const { exchanges, others } = exchangesOf(session);
   const discussion = discussionOf(session);
   const twist = session.events.find(({ kind }) => kind === "twist");
@@ -41,7 +41,7 @@ export function roundReport(session: Session, score: RoundScore | undefined): Re
         ),
       ),
     },
-    ...(score === undefined ? [] : [...compareDesigns(score), pointsPart(score)]),
+    ...ofScore,
     // Omit section times for a friend, who tracks them on their own page, and an assistant, which may not.
     ...(session.setup.role === "friend" || session.isAssisted ? [] : [timePart(session)]),
     { title: "Deep dive", blocks: deepDiveLines(session) },
@@ -60,6 +60,11 @@ export function roundReport(session: Session, score: RoundScore | undefined): Re
   return parts.filter(({ blocks }) => blocks.length > 0);
 }
 
+/** The details that depend on the grade. */
+export function scoreParts(score: RoundScore): ReportPart[] {
+  return [...compareDesigns(score), pointsPart(score)];
+}
+
 function pointsPart({ best }: RoundScore): ReportPart {
   const { diagram, estimates, dataModel, api } = best;
   const parts = { Design: diagram, Estimates: estimates, "Data model": dataModel, API: api };
@@ -71,10 +76,7 @@ function pointsPart({ best }: RoundScore): ReportPart {
     "A worksheet that does not pass stays below the pass mark, whatever its parts add up to.";
   return {
     title: "Where the points come from",
-    blocks: [
-      { head: ["part", "points"], rows },
-      ...(best.reached || best.design === null ? [] : [cap]),
-    ],
+    blocks: [{ head: ["part", "points"], rows }, ...(best.reached ? [] : [cap])],
   };
 }
 

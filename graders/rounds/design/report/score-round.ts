@@ -1,7 +1,5 @@
 import { PASS_MARK_PERCENT } from "../../../designs/review/points/pass-mark.ts";
 import type { WorksheetReport } from "../../../designs/review/points/worksheet-report.ts";
-import { CHALLENGES_DECIDE } from "../../../designs/task/editions/behavior-changes.ts";
-import { editionNumbered, isInForce } from "../../../designs/task/editions/editions.ts";
 import type { System } from "../../../designs/task/system.ts";
 import { firstSheet } from "../first-design/first-sheet.ts";
 import { completeSheet, gradeNow, gradeSheet } from "../grade-round.ts";
@@ -16,11 +14,6 @@ export interface RoundScore {
   readonly final: WorksheetReport;
   /** The grade that counts: the better of those before and after the twist, so that a twist never costs points. */
   readonly best: WorksheetReport;
-  /**
-   * Whether the report lists challenges. False for old interviews: a report is recomputed each time it is opened,
-   * and must not change.
-   */
-  readonly isByChallenges: boolean;
   /** What was graded, with the answers from the conversation. */
   readonly sheets: { readonly first: string | undefined; readonly final: string };
 }
@@ -35,17 +28,12 @@ export function scoreRound(session: Session, sheet: string): RoundScore {
     final: completeSheet(session, sheet),
   };
   const first = sheets.first === undefined ? undefined : gradeSheet(session, sheets.first);
-  const wasPosed = session.events.some((it) => it.kind === "probe" && it.probe.entry !== undefined);
-  const isByChallenges =
-    best.design !== null &&
-    (wasPosed || isInForce(CHALLENGES_DECIDE, editionNumbered(best.edition)));
   return {
     system: session.system,
     points: pointsOf(best),
     first,
     final,
     best,
-    isByChallenges,
     sheets,
   };
 }

@@ -20,10 +20,9 @@ export function sheetAgenda(
   set?: Overrides,
 ): AgendaEntry[] {
   const sheet = parseWorksheet(text);
-  const subject = sheetSubject(system, sheet, set, report.edition);
-  if (subject === undefined || report.design === null) return [];
+  const subject = sheetSubject(system, sheet, set);
   const calculation = calculateSheet(subject, sheet);
-  const findings = findingsOf(report.design, calculation, subject.format);
+  const findings = findingsOf(report.design, calculation);
   return agendaOf(subject, report, calculation, findings);
 }
 

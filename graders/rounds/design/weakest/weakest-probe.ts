@@ -1,5 +1,4 @@
 import { isAboutMeaning } from "../../../designs/review/agenda/open-items.ts";
-import { allowsExtraTurns } from "../allows-extra-turns.ts";
 import { unposedEntries } from "../challenges/pose-entry.ts";
 import type { OwnDesign } from "../own-design.ts";
 import { isChallenge } from "../posed-challenges.ts";
@@ -9,8 +8,7 @@ import { failurePlace } from "./failure-place.ts";
 
 /** Asks a senior or staff candidate where their design is weakest: once it is drawn, and before any failure is named. */
 export function weakestProbe(session: Session, design: OwnDesign): Probe | undefined {
-  if (!hasYetToPick(session) || !allowsExtraTurns(session)) return undefined;
-  if (!design.report.diagram.isDrawn) return undefined;
+  if (!hasYetToPick(session) || !design.report.diagram.isDrawn) return undefined;
   const openId = session.open?.probe.entry;
   const entry = design.agenda.find(({ id }) => id === openId) ?? unposedEntries(session, design)[0];
   const item = entry?.challenge === undefined ? entry?.items[0] : undefined;

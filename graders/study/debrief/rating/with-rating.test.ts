@@ -1,9 +1,8 @@
 import { expect, test } from "vitest";
-import { withEvents } from "../../../fixtures/logged-round.ts";
+import { debriefFor, withEvents } from "../../../fixtures/logged-round.ts";
 import { SHORTENER, shortenerSheet } from "../../../fixtures/round-sheets.ts";
 import { newSession } from "../../../fixtures/typed-session.ts";
 import type { FalseClaim, Level } from "../../../rounds/design/session-event.ts";
-import { debriefOf } from "../debrief.ts";
 import { conversationLevel } from "./conversation-level.ts";
 import { skillItems } from "./rating-items.ts";
 import { readRating } from "./read-rating.ts";
@@ -50,7 +49,7 @@ test.each([
 
 test("the level is the lower of the two, and changes neither the verdict nor the points", () => {
   const session = ratedSession("staff", "323333", [CLAIM]);
-  const judged = debriefOf(session, SOUND);
+  const judged = debriefFor(session, SOUND);
   const debrief = withRating(judged, session);
   expect(debrief.headline).toBe(
     "You reached mid level, not yet staff, by kata's tests and your assistant's opinion.",
@@ -69,7 +68,7 @@ test("a friend's best ratings do not lift a design that fails", () => {
   const ratings = SHORTENER.rubric.map(({ id }) => ({ row: id, score: 4, note: "" }));
   const comments = { name: "", wentWell: "", toPractice: "Replicas." };
   const friend = { version: 1 as const, round: session.setup, ratings, answers: [], ...comments };
-  const judged = debriefOf(session, shortenerSheet({ copies: "1" }));
+  const judged = debriefFor(session, shortenerSheet({ copies: "1" }));
   const { reached, workOn } = withRating(judged, session, friend);
   expect(reached).toEqual({ level: "below mid", conversation: "staff", rater: "friend" });
   expect(workOn.map(({ kind }) => kind)).toEqual(["challenge", "practice"]);

@@ -143,7 +143,7 @@ async function verifyEdited(old: string, edited: string): Promise<string[]> {
   cpSync(original, flawsFileOf(definition));
   writeFileSync(flawsFileOf(definition), text.replaceAll(old, edited));
   const system = await openSystem(PACKAGE_ROOT, "url-shortener");
-  return verifyFlaws(definition, system).findings.map(({ message }) => message);
+  return verifyFlaws(definition, system).map(({ message }) => message);
 }
 
 test("verify accepts a drill whose claims hold", async () => {

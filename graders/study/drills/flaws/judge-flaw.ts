@@ -3,16 +3,14 @@ import type { ReportedFinding } from "../../../designs/review/advice/findings.ts
 import type { DesignTask } from "../../../designs/task/design-parts.ts";
 import type { System } from "../../../designs/task/system.ts";
 import { createVariant } from "../../../designs/task/variant.ts";
-import { editionForNewSheets } from "../../../designs/task/editions/task-in-edition.ts";
 import { fillFigures } from "../../../designs/render/figures/fill-figures.ts";
-import { FORMAT_3 } from "../../../designs/review/format-3.ts";
 import { subjectFor } from "../../../designs/review/verdict/subject-for.ts";
 import type { Draft } from "../../../designs/walk-through/draft.ts";
 import { draftJudge, type Judged } from "../../../designs/walk-through/judge-draft.ts";
 
 /** Returns a memoized function that grades a draft like any worksheet. */
 export function flawJudge(system: System, task: DesignTask): (draft: Draft) => Judged {
-  const judge = draftJudge(system, task, renderBlank, editionForNewSheets(task, FORMAT_3));
+  const judge = draftJudge(system, task, renderBlank);
   const known = new Map<string, Judged>();
   return (draft) => {
     const key = JSON.stringify([[...draft.boxes], [...draft.diagrams]]);
@@ -37,7 +35,7 @@ export function proseWriter(
   judge: () => Judged,
 ): (text: string) => string {
   const { values } = createVariant(system, {});
-  const subject = subjectFor(system, task, values, FORMAT_3, editionForNewSheets(task, FORMAT_3));
+  const subject = subjectFor(system, task, values);
   return (text) =>
     fillFigures(text, { subject, scenario: {}, calculate: () => judge().calculation })
       .replace(/\s+/g, " ")

@@ -1,8 +1,6 @@
 import { invalidFile } from "../../../designs/task/definition-error.ts";
 import { findSystems } from "../../../designs/task/find-systems.ts";
 import { openSystem } from "../../../designs/authoring/open/open-system.ts";
-import { mayHaveLapsed } from "../../../designs/authoring/verify/lapsed-claims.ts";
-import { OUR_JUDGMENT } from "../../../designs/authoring/verify/unknown-ids.ts";
 import { LESSONS } from "../../../designs/text/lessons.ts";
 import { messageOf } from "../../../designs/review/wording/word.ts";
 import { type Complain, valuesOf } from "../../../designs/walk-through/script.ts";
@@ -14,6 +12,8 @@ import { readFlawScript, flawsFileOf, namedLesson } from "./flaw-script.ts";
 import { failuresOf, flawJudge, proseWriter } from "./judge-flaw.ts";
 import { type StagedFlaw, stageFlaw } from "./stage-flaw.ts";
 import { wordFailure } from "./word-failure.ts";
+import { allQuestions } from "../../../designs/task/all-questions.ts";
+import { isKnownId, OUR_JUDGMENT } from "../../../designs/authoring/verify/unknown-ids.ts";
 
 /** Limit for inferring safeguards. A drill that changes more steps also changes some unrelated to its failure. */
 const MAX_CHANGED_STEPS = 2;
@@ -61,14 +61,19 @@ export async function openFlaw(workspace: string, id: string): Promise<OpenFlaw>
     };
     if (rules.length === 0) return sound;
     const finding = failuresOf(judge(shown.draft)).find(({ rule }) => rule === rules[0]);
-    if (finding === undefined && rules[0] !== OUR_JUDGMENT && !mayHaveLapsed(system, { rules }))
+    // A stored drill still opens if kata no longer finds its flaw. Verification reports that.
+    if (
+      finding === undefined &&
+      rules[0] !== OUR_JUDGMENT &&
+      !isKnownId("rule", rules[0] ?? "", system)
+    )
       complain(variant.line, `This design does not break the rule ${rules[0]}.`);
     const lesson = finding && messageOf(finding).lesson;
     // Where kata computes no failure, the author's own words say what goes wrong.
     const failure =
       finding === undefined
         ? rightOptions.map((at) => options[at]).join(" ")
-        : wordFailure(finding, task.questions);
+        : wordFailure(finding, allQuestions(task));
     return {
       ...sound,
       flaw: {

@@ -41,12 +41,15 @@ export async function openFollowUp(workspace: string, id: string): Promise<Follo
   return card;
 }
 
+/** The errors of a user's own definition, which must not keep the other problems' cards away. */
+const UNUSABLE = ["definition-invalid", "problem-without-design"];
+
 async function readCardsOf(workspace: string, slug: string): Promise<FollowUpCard[]> {
   if (!findSystems(workspace).has(slug)) return [];
   try {
     return followUpCards(await openSystem(workspace, slug));
   } catch (error) {
-    if (error instanceof KataError && error.code === "definition-invalid") return [];
+    if (error instanceof KataError && UNUSABLE.includes(error.code)) return [];
     throw error;
   }
 }

@@ -1,8 +1,8 @@
 import { existsSync } from "node:fs";
 import { z } from "zod";
-import { decodeWorksheet } from "../../../designs/sheet/document/decode-worksheet.ts";
 import { describeFileError } from "../../../files/describe-file-error.ts";
 import { readInput } from "../../../files/read-input.ts";
+import { decodeText } from "../../../model/decode-text.ts";
 import { MAX_BYTES } from "../../../model/input-limits.ts";
 import { detailsFile } from "./file-names.ts";
 import { ShareDetails } from "./share-details.ts";
@@ -17,7 +17,7 @@ export interface LeftOut {
   readonly why: string;
 }
 
-/** A share that is sent as one file, and so has its details inside. */
+/** A share with its details inside. Version 1 has them in a second file, if at all. */
 export const SINGLE_FILE_VERSION = 2;
 const SingleFile = ShareFile.extend({
   schemaVersion: z.literal(SINGLE_FILE_VERSION),
@@ -54,7 +54,7 @@ function readJson<Schema extends z.ZodType<object>>(
   schemaFor: (version: unknown) => Schema,
 ): z.output<Schema> | string {
   try {
-    const json: unknown = JSON.parse(decodeWorksheet(readInput(file, MAX_BYTES.share)));
+    const json: unknown = JSON.parse(decodeText(readInput(file, MAX_BYTES.share)));
     const version = (json as { schemaVersion?: unknown } | null)?.schemaVersion;
     if (version === undefined) return "it is not a share that kata wrote";
     if (typeof version === "number" && version > SINGLE_FILE_VERSION)

@@ -5,8 +5,6 @@ import { type Share, shareOf } from "./share.ts";
 export interface Gathered {
   readonly shares: readonly Share[];
   readonly leftOut: readonly LeftOut[];
-  /** The edition of the design rules, if the shares come from a folder that is pinned to one. */
-  readonly edition?: number | undefined;
 }
 
 export function readShare(file: string, detailsFile?: string): Gathered {

@@ -1,6 +1,6 @@
 import { closeSync, openSync, readSync, statSync } from "node:fs";
-import { decodeWorksheet } from "../../../designs/sheet/document/decode-worksheet.ts";
 import { readInput } from "../../../files/read-input.ts";
+import { decodeText, skimText } from "../../../model/decode-text.ts";
 import { MAX_BYTES } from "../../../model/input-limits.ts";
 import { ShareDetails } from "./share-details.ts";
 
@@ -15,7 +15,7 @@ export function recognizeFile(file: string): Content | undefined {
     // Skip anything but regular files, since a pipe can be read only once.
     const stats = statSync(file);
     if (!stats.isFile()) return undefined;
-    const start = decodeWorksheet(readStart(file)).replace(/^ï»¿/, "");
+    const start = skimText(readStart(file));
     if (start.startsWith("PK\u0003\u0004")) return "zip";
     if (/^\W{0,3}kata[-_ ]worksheet\W{0,2}:/im.test(start)) return "sheet";
     if (!start.trimStart().startsWith("{")) return undefined;
@@ -40,7 +40,7 @@ function readStart(file: string): Uint8Array {
 
 function readObject(file: string): object | undefined {
   try {
-    return JSON.parse(decodeWorksheet(readInput(file, MAX_BYTES.share))) as object;
+    return JSON.parse(decodeText(readInput(file, MAX_BYTES.share))) as object;
   } catch {
     return undefined;
   }

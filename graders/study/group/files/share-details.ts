@@ -20,6 +20,12 @@ export const SharedMock = z.object({
   minutes: count,
   points: z.number().min(0).max(100),
   hints: count,
+  /** Design only: the version of kata that graded it. */
+  kataVersion: z
+    .string()
+    .regex(/^[\w.+-]{1,40}$/)
+    .optional(),
+  /** In place of `kataVersion` up to kata 0.8.0. */
   edition: z.int().min(1).optional(),
   firstPoints: z.number().min(0).max(100).optional(),
 });

@@ -9,15 +9,11 @@ export function singleFileText({ main, details }: ShareContent): string {
   return jsonText({ ...main, schemaVersion: SINGLE_FILE_VERSION, details });
 }
 
-export function writeSingleFile(file: string, content: ShareContent): void {
-  replaceFile(file, singleFileText(content));
-}
-
-/** A share as two files, so that members with earlier releases can read a group's folder too. */
-export function writeFilePair(file: string, { main, details }: ShareContent): void {
-  if (details === undefined) rmSync(detailsFile(file), { force: true });
-  else replaceFile(detailsFile(file), jsonText(details));
-  replaceFile(file, jsonText(main));
+/** Replaces a member's share, which may have been a pair of files. A share without details keeps the first format. */
+export function writeMemberFile(file: string, content: ShareContent): void {
+  const { main, details } = content;
+  replaceFile(file, details === undefined ? jsonText(main) : singleFileText(content));
+  rmSync(detailsFile(file), { force: true });
 }
 
 export function removeMemberFile(file: string): void {

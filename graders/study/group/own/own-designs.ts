@@ -3,8 +3,10 @@ import { join } from "node:path";
 import { parseWorksheet } from "../../../designs/sheet/document/parse-worksheet.ts";
 import { isDrawn } from "../../../designs/sheet/document/read-design-parts.ts";
 import { isInside } from "../../../files/canonical-path.ts";
+import { warnIfDamaged } from "../../../files/state-file.ts";
 import type { Context } from "../../../model/context.ts";
-import { interviewFolder, readSheetFile } from "../../../rounds/design/interview-folder.ts";
+import { interviewFolder } from "../../../rounds/design/interview-folder.ts";
+import { readSheetFile } from "../../../rounds/design/read-sheet-file.ts";
 import { storedRounds } from "../../past-rounds/stored-rounds.ts";
 import { ownSheets } from "../../worksheets/own-sheets.ts";
 import type { SharedDesign } from "../files/share-details.ts";
@@ -25,7 +27,9 @@ export function ownDesigns(
   editedAt: EditedAt = (file) => statSync(file).mtime,
 ): OwnDesign[] {
   const read = (file: string, isRound: boolean): OwnDesign[] => {
-    const sheet = isInside(workspace, file) ? (readSheetFile(file) ?? "") : "";
+    const sheet = isInside(workspace, file)
+      ? (warnIfDamaged(ctx, () => readSheetFile(file)) ?? "")
+      : "";
     const { front, design } = parseWorksheet(sheet);
     if (front === undefined || design === undefined || !isDrawn(design)) return [];
     return [{ system: front.system, sheet, editedAt: editedAt(file).toISOString(), isRound }];

@@ -7,33 +7,25 @@ import type { Context } from "../../../model/context.ts";
 import { KataError } from "../../../model/kata-error.ts";
 import { readRecords } from "../../../records/history/records.ts";
 import { findWorkspace } from "../../../records/workspace.ts";
-import { shareFileName, detailsFile } from "../files/file-names.ts";
+import { shareFileName } from "../files/file-names.ts";
 import { MAX_NAME_LENGTH, memberName } from "../files/member-name.ts";
 import { readMemberFile } from "../files/read-member-file.ts";
 import { readShare } from "../files/read-share.ts";
 import { contentOf, type ShareContent, type Share } from "../files/share.ts";
 import { shareFilesOf } from "../files/share-files-of.ts";
-import {
-  removeMemberFile,
-  singleFileText,
-  writeFilePair,
-  writeSingleFile,
-} from "../files/write-member-file.ts";
+import { removeMemberFile, singleFileText, writeMemberFile } from "../files/write-member-file.ts";
 import type { OwnWork } from "./collect-share.ts";
 import { ownSharesIn } from "./one-name.ts";
 import { isInHistory, rememberShare, wroteShare } from "./own-shares.ts";
 
 export interface WrittenShare {
   readonly file: string;
-  /** All files written, including the details file if that is separate. */
-  readonly files: readonly string[];
   readonly isNewFolder: boolean;
 }
 
 /**
  * Writes a member's share, replacing their previous one.
- * @param to the group's folder. Without it, the share is written to the current folder, as a single file unless the
- * previous share was a pair of files.
+ * @param to the group's folder. Without it, the share is written to the current folder.
  * @throws KataError `bad-option`, `share-taken`, `cannot-write`
  */
 export function writeShare(
@@ -58,17 +50,14 @@ export function writeShare(
       throw new KataError("share-taken", { file: pathFrom(ctx.cwd, each), why });
   }
   const isNewFolder = !existsSync(dirname(file));
-  // Keep the two-file format if it is in use here, since members on earlier releases may still read it.
-  const isPair = to !== undefined || replaced.some((it) => existsSync(detailsFile(it)));
   try {
-    (isPair ? writeFilePair : writeSingleFile)(file, content);
+    writeMemberFile(file, content);
     for (const former of formerFiles) removeMemberFile(former);
   } catch (error) {
     throw cannotWrite(pathFrom(ctx.cwd, file), error);
   }
   rememberShare(findWorkspace(ctx.cwd), content.main);
-  const files = isPair ? [file, detailsFile(file)] : [file];
-  return { file, files, isNewFolder };
+  return { file, isNewFolder };
 }
 
 /** The user's own share that a new one would replace. In a group's folder, it may have another name. */

@@ -27,14 +27,15 @@ export function compareMocks(shares: readonly Share[], task?: string): MockCompa
     .map(([title, tries]) => ({ title, standings: withPlaces([...tries.values()], criteriaOf) }));
 }
 
-function titleOf({ format, kata, seed, edition, isScaling }: SharedMock): string {
+function titleOf({ format, kata, seed, edition, kataVersion, isScaling }: SharedMock): string {
   const title = `${isScaling === true ? "scaling" : format} round: ${kata}`;
   // Scaling interviews are ranked separately, since their points are not comparable with level-by-level ones.
   if (isScaling === true) return title;
-  // Points are comparable only within one edition of the rules.
+  // Points are comparable only under the same rules, which change with the version, or formerly the edition.
   const variant = [
     seed !== undefined && `seed ${seed}`,
     edition !== undefined && `edition ${edition}`,
+    kataVersion !== undefined && `kata ${kataVersion}`,
   ];
   return [title, ...variant].filter(Boolean).join(", ");
 }

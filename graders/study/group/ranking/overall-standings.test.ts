@@ -23,10 +23,10 @@ test("finished tasks come first, then their points, then wins", () => {
     share("eve"),
   ];
   const designs = [
-    { member: "cy", place: 1, passes: true, ownPoints: 80 },
-    { member: "dee", place: 2, passes: true, ownPoints: 60 },
-    { member: "ada", place: 3, passes: false, ownPoints: 55 },
-    { member: "eve", place: undefined, passes: true, ownPoints: 100 },
+    { member: "cy", place: 1, passes: true, points: 80 },
+    { member: "dee", place: 2, passes: true, points: 60 },
+    { member: "ada", place: 3, passes: false, points: 55 },
+    { member: "eve", place: undefined, passes: true, points: 100 },
   ];
   expect(overall(shares, designs)).toEqual([
     "1 dee: 1+1 160 0",
@@ -47,9 +47,9 @@ test("giving up counts for nothing, and a table that nobody else entered is no w
 
 test("a copy of our answer is no pass, and takes nobody's win", () => {
   const designs = [
-    { member: "ada", place: 1, passes: true, ownPoints: 100, isOurAnswer: true },
-    { member: "bob", place: 2, passes: true, ownPoints: 80 },
-    { member: "cy", place: 3, passes: false, ownPoints: 50 },
+    { member: "ada", place: 1, passes: true, points: 100, isOurAnswer: true },
+    { member: "bob", place: 2, passes: true, points: 80 },
+    { member: "cy", place: 3, passes: false, points: 50 },
   ];
   expect(overall([share("ada"), share("bob"), share("cy")], designs)).toEqual([
     "1 bob: 0+1 80 1",

@@ -37,7 +37,7 @@ export function overallStandings(
   const byName = shares.toSorted((a, b) => (a.as < b.as ? -1 : 1));
   const totals = byName.map(({ as: member, grades }) => {
     const kataPoints = pointsOfSolvedKatas(grades);
-    const designPoints = passed.flatMap((it) => (it.member === member ? it.ownPoints : []));
+    const designPoints = passed.flatMap((it) => (it.member === member ? it.points : []));
     return {
       member,
       katasSolved: kataPoints.length,

@@ -7,12 +7,12 @@ import { rankDesigns } from "./rank-designs.ts";
 
 const { sound, roomy, halfDrawn } = SHORTENER_SHEETS;
 
-async function rank(sheets: Record<string, string>, groupEdition?: number) {
+async function rank(sheets: Record<string, string>) {
   const shares = Object.entries(sheets).map(([name, sheet]) => ({
     ...share(name),
     designs: [{ system: "url-shortener", sheet }],
   }));
-  return (await rankDesigns(PACKAGE_ROOT, shares, { groupEdition })).designs[0]!.standings;
+  return (await rankDesigns(PACKAGE_ROOT, shares)).designs[0]!.standings;
 }
 
 test("with equal challenges and points, the lower cost decides", async () => {
@@ -23,7 +23,7 @@ test("with equal challenges and points, the lower cost decides", async () => {
 });
 
 test("our answer is recognized with other sizes, and an own design is not", async () => {
-  const standings = await rank({ roomy, own: wholeSheet(3) });
+  const standings = await rank({ roomy, own: wholeSheet() });
   const copies = standings.map((it) => [it.member, [it.passes, it.isOurAnswer]]);
   expect(Object.fromEntries(copies)).toEqual({ roomy: [true, true], own: [true, false] });
 });
@@ -37,20 +37,16 @@ test("challenges come before points", async () => {
   expect(first!.points).toBeLessThan(second!.points);
 });
 
-test("all sheets face the challenges of the group's edition, and a round's sheet has no count", async () => {
-  const draft = sound.replace(/^edition: .*/m, "edition: 4");
+test("all sheets face the same challenges, whatever their header says, and a round's sheet has no count", async () => {
+  const draft = sound.replace(/^set:/m, "edition: 2\nset:");
   const round = sound.replace(/^set:/m, "estimates: key\nset:");
   const [first, second, third] = await rank({ sound, draft, round });
   expect(second).toMatchObject({ place: 1, challenges: first!.challenges! });
   expect(third).toMatchObject({ member: "round", challenges: undefined });
 });
 
-test.for([
-  [3, false],
-  [4, true],
-] as const)("in edition %i, sizes that kata chose count: %s", async ([edition, counts]) => {
+test("sizes that kata chose count", async () => {
   const unsized = sound.replace(/^\| Redis .*/m, "| Redis | cache | | | | key |");
-  const { passes, points, ownPoints, challenges } = (await rank({ unsized }, edition))[0]!;
-  expect(passes).toBe(true);
-  expect([ownPoints === points, challenges!.passed === challenges!.of]).toEqual([counts, counts]);
+  const { passes, challenges } = (await rank({ unsized }))[0]!;
+  expect([passes, challenges!.passed]).toEqual([true, challenges!.of]);
 });

@@ -10,8 +10,8 @@ import { readReadiness, recordSheet } from "../../index.ts";
 import { judgeSheet } from "./judge-sheet.ts";
 import { skipEstimates } from "../../../designs/sheet/edit/edit-front-matter.ts";
 
-function raceIn(edition: number): string {
-  const { task } = defaultSubject(SHORTENER, SHORTENER.design, edition);
+function raceIn(): string {
+  const { task } = defaultSubject(SHORTENER);
   return challengesOf(task).find(({ skill }) => skill === "races")!.id;
 }
 
@@ -41,20 +41,13 @@ test.for([
 ] as const)("a challenge that %s replaces the trials of its checks", ([, mode, scores]) => {
   const sheet = parseWorksheet(SHEET.replace(", mode=insert", mode));
   const trials = judgeSheet(SHORTENER, sheet, true).trials.filter(({ skill }) => skill === "races");
-  expect(trials).toMatchObject(scores.map((score) => ({ id: `challenge.${raceIn(4)}`, score })));
+  expect(trials).toMatchObject(scores.map((score) => ({ id: `challenge.${raceIn()}`, score })));
 });
 
-test.for([3, 4])("in edition %i, help halves the evidence of its skill only", async (edition) => {
-  const { races, ...others } = await evidenceAfter(wholeSheet(edition));
-  const helped = await evidenceAfter(
-    `${wholeSheet(edition)}\n## Challenges\n\nhelp ${raceIn(edition)}\n`,
-  );
+test("help halves the evidence of its skill only", async () => {
+  const { races, ...others } = await evidenceAfter(wholeSheet());
+  const helped = await evidenceAfter(`${wholeSheet()}\n## Challenges\n\nhelp ${raceIn()}\n`);
   expect(helped).toMatchObject({ ...others, races: { score: 1, weight: races!.weight / 2 } });
-});
-
-test("a mistake counts once if its sheet moves to edition 4", async () => {
-  const texts = [3, 4].map((it) => wholeSheet(it).replace("mode=insert", "mode=overwrite"));
-  expect((await evidenceAfter(...texts))["races"]?.trials).toMatchObject([{ score: 0 }]);
 });
 
 const SILENT = SHEET.replace(", mode=insert", "");
@@ -77,7 +70,7 @@ test("a challenge that passed with help brings its skill back in the drills", as
   const focusAfter = async (...texts: string[]) =>
     (await readinessAfter(...texts.map((it) => it.replace(/40\/s|6 TB|35 GB/g, "999$&")))).focus
       .tomorrow;
-  const helped = `${SHEET}\n## Challenges\n\nhelp ${raceIn(4)}\n`;
+  const helped = `${SHEET}\n## Challenges\n\nhelp ${raceIn()}\n`;
   expect(await focusAfter(SILENT, SHEET)).toBe("estimating");
   expect(await focusAfter(SILENT, helped)).toBe("races");
   expect(await focusAfter(helped)).toBe("races");

@@ -1,8 +1,6 @@
 import { coversCheck } from "../../../designs/review/challenges/challenge-checks.ts";
 import { challengeItemId } from "../../../designs/task/challenge-item.ts";
 import { challengesOf } from "../../../designs/task/default-challenges.ts";
-import { CHALLENGES_DECIDE } from "../../../designs/task/editions/behavior-changes.ts";
-import { isInForce } from "../../../designs/task/editions/editions.ts";
 import type { Trial } from "../evidence.ts";
 import { type DrawnDesign, failure, isMistake } from "./drawn-design.ts";
 
@@ -12,20 +10,13 @@ import { type DrawnDesign, failure, isMistake } from "./drawn-design.ts";
 const SCORE_IF_UNSTATED = 0.5;
 
 /**
- * A trial for each challenge that passed or failed, plus the trials of checks that no challenge covers. A worksheet
- * of an older edition keeps one trial per check, so that its author's progress does not change.
+ * A trial for each challenge that passed or failed, plus the trials of checks that no challenge covers.
  */
 export function withChallengeTrials(
   design: DrawnDesign,
   checkTrialsOf: (design: DrawnDesign) => Trial[],
 ): Trial[] {
-  const { blueprint, verdict } = design;
-  if (!isInForce(CHALLENGES_DECIDE, blueprint.edition)) {
-    const helped = verdict.challenges.filter(({ withHelp }) => withHelp).map(({ skill }) => skill);
-    return checkTrialsOf(design).map((it) =>
-      helped.includes(it.skill) ? { ...it, withHelp: true } : it,
-    );
-  }
+  const { blueprint } = design;
   const challenges = challengesOf(blueprint.task);
   const isCovered = ({ id, skill, score }: Trial): boolean =>
     score > 0 && challenges.some((it) => it.skill === skill || coversCheck(it, id));

@@ -3,7 +3,6 @@ import { needsOf, undrawnSteps } from "../../../designs/review/advice/request-ne
 import { isAboutSize } from "../../../designs/review/advice/is-about-size.ts";
 import type { Blueprint, Route } from "../../../designs/calculate/blueprint.ts";
 import type { DesignVerdict } from "../../../designs/review/verdict/design-verdict.ts";
-import type { SheetFormat } from "../../../designs/review/verdict/sheet-format.ts";
 import type { Diagnostic } from "../../../designs/text/diagnostic.ts";
 import { messageOf, statementOf } from "../../../designs/review/wording/word.ts";
 import { CHECK_GUIDES, RULE_MESSAGES } from "../../../designs/rules/look-up.ts";
@@ -14,7 +13,6 @@ export interface DrawnDesign {
   readonly blueprint: Blueprint;
   /** Our design for the same task. */
   readonly ours: Blueprint;
-  readonly format: SheetFormat;
   readonly verdict: DesignVerdict;
   /** The findings as they are reported to the user. */
   readonly findings: readonly ReportedFinding[];

@@ -32,13 +32,13 @@ test("a design that is handed in has a trial for each challenge", () => {
   expect(resultsOf(SHEET, true)).toMatchObject(Object.fromEntries(challenges));
 });
 
-test("in edition 3, a design keeps only the rules that it could have broken", () => {
-  const results = resultsOf(wholeSheet(3));
+test("a design keeps only the rules that it could have broken", () => {
+  const results = resultsOf(wholeSheet());
   expect(results).toMatchObject({
-    "request.shorten races": 1,
-    "request.redirect caching": 1,
-    machine: 1,
-    lookups: 1,
+    "challenge.sameKey": 1,
+    "challenge.viralLink": 1,
+    keys: 1,
+    tables: 1,
   });
   // One shard needs no partition key, and reading the statistics cannot race.
   expect(Object.keys(results).filter((id) => /shardKeys|stats /.test(id))).toEqual([]);
@@ -51,8 +51,8 @@ test("a wrong answer at a step counts as soon as its request is complete, and on
   expect(resultsOf(COLLIDING)).toMatchObject({ "challenge.deadLink": 1, "challenge.clicks": 1 });
 });
 
-test("in edition 3, a question that is still open is neither kept nor broken", () => {
-  expect(resultsOf(wholeSheet(3).replace(", mode=insert", ""), true)).not.toHaveProperty([
+test("a question that is still open is neither kept nor broken", () => {
+  expect(resultsOf(wholeSheet().replace(", mode=insert", ""), true)).not.toHaveProperty([
     "request.shorten races",
   ]);
 });
@@ -77,11 +77,10 @@ test("a single replica is a mistake", () => {
   );
 });
 
-test("in edition 3, sizes that kata has chosen prove nothing, and a single replica is a mistake", () => {
-  expect(resultsOf(shortenerSheet({ copies: "", edition: 3 }))).not.toHaveProperty("machine");
-  expect(resultsOf(shortenerSheet({ copies: "1", edition: 3 }))["machine"]).toBe(
-    "single-machine-loses-data",
-  );
+test("a single replica is a mistake", () => {
+  expect(resultsOf(shortenerSheet({ copies: "1" }), true)).toMatchObject({
+    "challenge.machineDies": "single-machine-loses-data",
+  });
 });
 
 test("a slip of notation leaves the design without any trial", () => {

@@ -8,11 +8,9 @@ import { calculateOurs } from "../../../designs/review/verdict/our-design.ts";
 import { subjectFor } from "../../../designs/review/verdict/subject-for.ts";
 import { CHECK_GUIDES, skillOfFinding } from "../../../designs/rules/look-up.ts";
 import type { Worksheet } from "../../../designs/sheet/document/parse-worksheet.ts";
-import { TYPED_FORMAT } from "../../../designs/sheet/document/slots.ts";
 import type { System } from "../../../designs/task/system.ts";
-import { formatOf } from "../../../worksheets/format-of.ts";
 import { gradeWorksheet } from "../../../worksheets/grade-worksheet.ts";
-import { atVersion } from "../../../worksheets/worksheet-versions.ts";
+import { type SheetResult, sheetResult } from "../../worksheets/sheet-result.ts";
 import type { Trial } from "../evidence.ts";
 import { withChallengeTrials } from "./challenge-trials.ts";
 import type { Judged } from "./design-log.ts";
@@ -37,32 +35,29 @@ const MAX_STEPS = 3;
 interface Judgment extends Pick<Judged, "title" | "trials" | "isCopy" | "drawnShare"> {
   /** Whether a request that a pass needs has no step yet. */
   readonly isHalfDrawn?: boolean;
+  readonly result: SheetResult;
 }
 
 /**
- * The trial results of a worksheet as it stands. In older formats, only the estimates count, since kata can misread
- * those designs. Pure.
+ * The trial results of a worksheet as it stands. Pure.
  * @param isHandedIn whether its author has stopped drawing, so that a missing step is a fault
  * @param inferredLines the lines of the steps that kata filled in
  */
 export function judgeSheet(
-  definition: System,
+  system: System,
   sheet: Worksheet,
   isHandedIn: boolean,
   inferredLines: readonly number[] = [],
 ): Judgment {
-  const report = gradeWorksheet(definition, sheet, {
-    hints: false,
+  const report = gradeWorksheet(system, sheet, {
     threshold: PASS_MARK_PERCENT,
     skipsIncidents: !isHandedIn,
   });
   const { title, design: verdict } = report;
-  const system = atVersion(definition, report.definitionVersion);
-  const { design: task } = system;
-  if (task === undefined || verdict === null || sheet.front?.format !== TYPED_FORMAT)
-    return { title, trials: estimateTrials(report) };
+  const result = sheetResult(report);
   const { values } = readAssumptions(system, sheet);
-  const subject = subjectFor(system, task, values, formatOf(task), report.edition);
+  const { design: task } = system;
+  const subject = subjectFor(system, task, values);
   const calculation = calculateSheet(subject, sheet);
   const { blueprint } = calculation;
   const begun = blueprint.routes.filter((it) => it.task !== undefined && it.steps.length > 0);
@@ -75,9 +70,8 @@ export function judgeSheet(
   const design: DrawnDesign = {
     blueprint,
     ours,
-    format: subject.format,
     verdict,
-    findings: findingsOf(verdict, calculation, subject.format),
+    findings: findingsOf(verdict, calculation),
     ownRequests: complete.filter((it) => !copied.includes(it)),
     inferredLines,
     isFinished: isHandedIn && !isAsking && complete.length === verdict.requests.asked,
@@ -96,7 +90,14 @@ export function judgeSheet(
   const trials = [...written, ...(isJudged ? withChallengeTrials(design, checkTrialsOf) : [])];
   const drawnShare = complete.length / Object.keys(task.requests).length;
   const isHalfDrawn = verdict.requests.traced < verdict.requests.asked;
-  return { title, trials: withoutUnsettled(design, trials), isCopy, drawnShare, isHalfDrawn };
+  return {
+    title,
+    trials: withoutUnsettled(design, trials),
+    isCopy,
+    drawnShare,
+    isHalfDrawn,
+    result,
+  };
 }
 
 /** Whether a design is no more than a learner's first few boxes, which say nothing about their skills. */

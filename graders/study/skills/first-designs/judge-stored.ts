@@ -4,7 +4,9 @@ import { openSystem } from "../../../designs/authoring/open/open-system.ts";
 import { readBoard } from "../../../designs/sheet/edit/read-board.ts";
 import { inferredSteps } from "../../../designs/sheet/trace/calls.ts";
 import { KataError } from "../../../model/kata-error.ts";
-import { interviewFolder, readSheetFile } from "../../../rounds/design/interview-folder.ts";
+import { interviewFolder } from "../../../rounds/design/interview-folder.ts";
+import { readSheetFile } from "../../../rounds/design/read-sheet-file.ts";
+import type { SheetResult } from "../../worksheets/sheet-result.ts";
 import type { Judged } from "./design-log.ts";
 import { judgeSheet } from "./judge-sheet.ts";
 
@@ -17,14 +19,14 @@ type Undated = Omit<Judged, "at">;
 export function judgeWorksheet(
   workspace: string,
   sheet: { readonly system: string; readonly text?: string; readonly isHandedIn: boolean },
-): Promise<Undated | undefined> {
+): Promise<{ judged: Undated; result: SheetResult } | undefined> {
   const { system, isHandedIn } = sheet;
-  const text = sheet.text ?? readSheetFile(join(workspace, "worksheets", `${system}.md`)) ?? "";
   return unlessUnreadable(async () => {
+    const text = sheet.text ?? readSheetFile(join(workspace, "worksheets", `${system}.md`)) ?? "";
     const parsed = parseWorksheet(text);
     if (parsed.front?.system !== system) return undefined;
     const definition = await openSystem(workspace, system);
-    const { isHalfDrawn, ...judged } = judgeSheet(
+    const { isHalfDrawn, result, ...judged } = judgeSheet(
       definition,
       parsed,
       isHandedIn,
@@ -34,7 +36,7 @@ export function judgeWorksheet(
       ({ skill }) => isHalfDrawn !== true || skill === "estimating",
     );
     const hasHints = (parsed.front.repairsByKata ?? 0) > 0;
-    return { kind: "judged", system, ...judged, trials, hasHints };
+    return { judged: { kind: "judged", system, ...judged, trials, hasHints }, result };
   });
 }
 
@@ -52,12 +54,11 @@ export function judgeRound(workspace: string, folder: string): Promise<Undated |
     const { events } = session;
     const text = firstSheet(session, readSheetFile(files.worksheet) ?? "");
     // Ignore `isHalfDrawn`: the interview is over, so whatever was drawn counts.
-    const { isHalfDrawn: _, ...judged } = judgeSheet(
-      definition,
-      parseWorksheet(text),
-      true,
-      inferredLines(text),
-    );
+    const {
+      isHalfDrawn: _,
+      result: __,
+      ...judged
+    } = judgeSheet(definition, parseWorksheet(text), true, inferredLines(text));
     const criticism = events.findIndex((it) => it.kind === "snapshot" && it.of === "first");
     const alone = criticism < 0 ? events : events.slice(0, criticism);
     return {
@@ -73,9 +74,7 @@ export function judgeRound(workspace: string, folder: string): Promise<Undated |
   });
 }
 
-async function unlessUnreadable(
-  judge: () => Promise<Undated | undefined>,
-): Promise<Undated | undefined> {
+async function unlessUnreadable<Result>(judge: () => Promise<Result>): Promise<Result | undefined> {
   try {
     return await judge();
   } catch (error) {

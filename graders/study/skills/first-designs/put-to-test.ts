@@ -24,7 +24,7 @@ export function carriesLoad({ verdict }: DrawnDesign): boolean {
     id.startsWith("request.")
       ? faults.some(({ isQuestion }) => isQuestion)
       : (id === "sizes" || id === "peak") && faults.length > 0;
-  return verdict.isComputed && verdict.sizedByKata.length === 0 && !verdict.checks.some(isInDoubt);
+  return verdict.isComputed && !verdict.checks.some(isInDoubt);
 }
 
 /** Whether a request goes straight to a database for data that our design caches. */

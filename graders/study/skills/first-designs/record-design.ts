@@ -3,8 +3,9 @@ import { join } from "node:path";
 import type { Context } from "../../../model/context.ts";
 import { SILENT } from "../../../model/silent.ts";
 import { STATE } from "../../../records/workspace.ts";
+import { keepEarned } from "../../worksheets/design-milestones.ts";
 import { attemptsOf, fixedBy, isDrawnIn, untried, withdrawnBy } from "./design-attempts.ts";
-import { logDesignEvent, readDesignLog } from "./design-log.ts";
+import { type Judged, logDesignEvent, readDesignLog } from "./design-log.ts";
 
 type Caller = Pick<Context, "now" | "stderr">;
 
@@ -24,10 +25,7 @@ interface Submission {
   readonly isGuided?: boolean;
 }
 
-/**
- * Logs a submitted worksheet's new trial results, and the earlier passes that no longer hold. A later fix does not
- * undo a mistake. A guided design does not count, until the user starts over.
- */
+/** Records what a submitted worksheet shows of the user's skills, and what it earns in the plan. */
 export async function recordSheet(
   ctx: Caller,
   workspace: string,
@@ -35,14 +33,23 @@ export async function recordSheet(
 ): Promise<void> {
   const at = ctx.now();
   const { judgeWorksheet } = await import("./judge-stored.ts");
-  const judged = await judgeWorksheet(workspace, { ...sheet, isHandedIn: true });
-  if (judged === undefined) return;
+  const graded = await judgeWorksheet(workspace, { ...sheet, isHandedIn: true });
+  if (graded === undefined) return;
+  logTrials(ctx, workspace, sheet, { ...graded.judged, at });
+  keepEarned(workspace, sheet.system, graded.result);
+}
+
+/**
+ * Logs a worksheet's new trial results, and the earlier passes that no longer hold. A later fix does not undo a
+ * mistake. A guided design does not count, until the user starts over.
+ */
+function logTrials(ctx: Caller, workspace: string, sheet: Submission, judged: Judged): void {
   const attempts = attemptsOf(readDesignLog(SILENT, workspace));
   const attempt = attempts.findLast(({ key }) => key === sheet.system);
   if (attempt?.entries.some(({ isGuided }) => isGuided) === true) return;
   // Only the user's first design counts as guided, since the guide appears again in each new browser.
   if (sheet.isGuided === true && !attempts.some(({ entries }) => entries.some(isDrawnIn))) {
-    logDesignEvent(ctx, workspace, { ...judged, at, trials: [], isGuided: true });
+    logDesignEvent(ctx, workspace, { ...judged, trials: [], isGuided: true });
     return;
   }
   const last = attempt?.entries.at(-1);
@@ -65,7 +72,7 @@ export async function recordSheet(
     JSON.stringify([drawnShare, withdrawn, fixed]) !==
       JSON.stringify([last.drawnShare, last.withdrawn ?? [], last.fixed ?? []]);
   if (trials.length > 0 || hasChanged)
-    logDesignEvent(ctx, workspace, { ...judged, at, trials, withdrawn, fixed, drawnShare });
+    logDesignEvent(ctx, workspace, { ...judged, trials, withdrawn, fixed, drawnShare });
 }
 
 /** Logs that the user viewed our answer, so that what they submit later counts for less. */

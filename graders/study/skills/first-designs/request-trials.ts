@@ -7,6 +7,8 @@ import type { Diagnostic } from "../../../designs/text/diagnostic.ts";
 import type { Trial } from "../evidence.ts";
 import { distinctTrials, type DrawnDesign, failure, isMistake } from "./drawn-design.ts";
 import { skillOfFlaw } from "./task-skills.ts";
+import { checkWrites } from "../../../designs/review/verdict/check-writes.ts";
+import { checkGuarantees } from "../../../designs/rules/apply-rules.ts";
 
 interface RequestTest extends RequestEvidence {
   readonly skill: Skill;
@@ -39,9 +41,9 @@ export function isOfRequests(check: string): boolean {
 
 /** For each complete request, one trial for each skill whose rules it broke or followed. */
 export function requestTrials(design: DrawnDesign): Trial[] {
-  const { blueprint, format, verdict, findings, ownRequests } = design;
+  const { blueprint, verdict, findings, ownRequests } = design;
   // Also run the rules that grading defers until the design is complete, so that their faults prevent a pass.
-  const checks = [...verdict.checks, ...format.checkRules(blueprint, true)];
+  const checks = [...verdict.checks, ...checkWrites(blueprint, true)];
   return ownRequests.flatMap((route) => {
     const ownCheck = `request.${route.request}`;
     const isOwn = (check: string, { line }: Pick<Finding, "line">): boolean =>
@@ -65,7 +67,7 @@ export function requestTrials(design: DrawnDesign): Trial[] {
       });
     const open = [
       ...checks,
-      { id: ownCheck, faults: format.checkGuarantees(blueprint, route, true) },
+      { id: ownCheck, faults: checkGuarantees(blueprint, route, true) },
     ].flatMap(({ id, faults }) =>
       faults.filter((it) => isOwn(id, it)).map((it) => skillOf(it) ?? skillOfCheck(id)),
     );

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { atVersion } from "../../../worksheets/worksheet-versions.ts";
+import { allQuestions } from "../../../designs/task/all-questions.ts";
 import { loadSystem } from "../../../designs/authoring/open/load-system.ts";
 import { findSystems } from "../../../designs/task/find-systems.ts";
 import { PACKAGE_ROOT } from "../../../files/package-root.ts";
@@ -35,17 +35,6 @@ test("a skill that does not exist is refused", () => {
   expect(() => scaffoldSystem({ design: { ...design, questions } })).toThrow(/skill.*caching/);
 });
 
-test("a round from before typed steps has the skills of today's definition", () => {
-  const taskOf = (slug: string) => {
-    const system = loadSystem(PACKAGE_ROOT, slug);
-    return atVersion(system, system.design!.typedSince! - 1).design!;
-  };
-  expect(skillOfTest("question.status", taskOf("url-shortener"))).toBe("caching");
-  const cart = taskOf("shopping-cart");
-  const { why } = cart.requests["change"]!.flaws[0]!;
-  expect(skillOfFault(cart, "request.change", flawed(why))).toBe("retries");
-});
-
 /** The questions that test none of the skills. */
 const QUESTIONS_OF_NO_SKILL = {
   "collaborative-editor": ["echo"],
@@ -64,7 +53,9 @@ const QUESTIONS_OF_NO_SKILL = {
 test("every question of our tasks names a skill, or is listed as having none", () => {
   const withoutSkill: Record<string, string[]> = {};
   for (const slug of findSystems(PACKAGE_ROOT).keys())
-    for (const [id, { skill }] of Object.entries(loadSystem(PACKAGE_ROOT, slug).design!.questions))
+    for (const [id, { skill }] of Object.entries(
+      allQuestions(loadSystem(PACKAGE_ROOT, slug).design),
+    ))
       if (skill === undefined) (withoutSkill[slug] ??= []).push(id);
   expect(withoutSkill).toEqual(QUESTIONS_OF_NO_SKILL);
 });

@@ -1,12 +1,13 @@
 import type { DesignTask } from "../../../designs/task/design-parts.ts";
 import type { Skill } from "../../../designs/task/skills.ts";
+import { allQuestions } from "../../../designs/task/all-questions.ts";
 
 /* The skills that a task's own definition names. */
 
 /** Undefined unless the check is one of the task's questions, and that question has a skill. */
 export function skillOfQuestion(task: DesignTask | undefined, check: string): Skill | undefined {
   const [, id] = /^question\.(.+)/.exec(check) ?? [];
-  return id === undefined ? undefined : task?.questions[id]?.skill;
+  return id === undefined ? undefined : allQuestions(task)[id]?.skill;
 }
 
 /** The skill of the flaw with this `why`, in the request that the check is about. */

@@ -25,7 +25,7 @@ test.each([
   ["whatsapp", "userID pk)", "userID pk, index(userID))"],
 ])("%s passes nothing in data modeling until it has the reverse index", (system, from, to) => {
   expect(handIn(system).of("data-modeling")).toEqual({});
-  expect(handIn(system, from, to).of("data-modeling")).toMatchObject({ lookups: 1, tables: 1 });
+  expect(handIn(system, from, to).of("data-modeling")).toMatchObject({ keys: 1, tables: 1 });
 });
 
 test("a round with half of the requests and no partition key says nothing about partitioning", () => {
@@ -34,29 +34,30 @@ test("a round with half of the requests and no partition key says nothing about 
   expect(round.of("partitioning")).toEqual({});
 });
 
-test("a design without a provider has not stood a slow provider", () => {
-  const retries = handIn("uber").of("retries");
-  expect(retries).toHaveProperty(["request.book retries"], 1);
-  expect(retries).not.toHaveProperty("slowProvider");
+test("a half-drawn design has its mistakes, and passes nothing about retries", () => {
+  const uber = handIn("uber");
+  expect(uber.of("queues")).toEqual({ "request.book queues": 0 });
+  expect(uber.of("retries")).toEqual({});
 });
 
 test("a feed that reads every tweet from the database passes nothing in caching, however large its boxes are", () => {
-  expect(handIn("twitter").of("caching")).toEqual({});
+  const failed = { "challenge.viralTweet": 0 };
+  expect(handIn("twitter").of("caching")).toEqual(failed);
   const roomy = handIn("twitter", /(?<=\| search +\| +\| )6/, "16");
-  expect(roomy.of("replication")).toMatchObject({ machine: 1 });
-  expect(roomy.of("caching")).toEqual({});
+  expect(roomy.of("bottlenecks")).toMatchObject({ "challenge.feeds": 1 });
+  expect(roomy.of("caching")).toEqual(failed);
 });
 
 test("a design with an overloaded box passes no check of its load", () => {
   const twitter = handIn("twitter");
-  expect(twitter.of("bottlenecks")).toEqual({ peak: 0 });
+  expect(twitter.of("bottlenecks")).toEqual({ "challenge.feeds": 0, "challenge.celebrity": 0 });
   expect(twitter.of("partitioning")).toEqual({});
 });
 
 test("a right answer that is not drawn yet is no mistake, but a race is", () => {
   const booking = handIn("ticket-booking");
   expect(booking.of("retries")).toEqual({});
-  expect(booking.of("races")).toEqual({ "request.reserve races": 0 });
+  expect(booking.of("races")).toEqual({ "challenge.sameSeat": 0 });
 });
 
 test("a round's mistakes count, though it writes nothing for an optional request that it leaves out", () => {
@@ -65,6 +66,6 @@ test("a round's mistakes count, though it writes nothing for an optional request
     "store: write tweets",
     "$& [id=snowflake, key=caller, column=none]",
   );
-  expect(round.of("retries")).toEqual({ "request.post retries": 0 });
-  expect(round.of("queues")).toEqual({ "request.post queues": 0 });
+  expect(round.of("retries")).toEqual({ "challenge.sentTwice": 0 });
+  expect(round.of("queues")).toMatchObject({ "challenge.serverDies": 0 });
 });

@@ -30,7 +30,7 @@ export async function readWholeDesignLog(ctx: Context, workspace: string): Promi
     if (existsSync(join(workspace, STATE))) logDesignEvent(SILENT, workspace, { ...judged, at });
   };
   for (const { system, at } of sheets)
-    add(await judgeWorksheet(workspace, { system, isHandedIn: false }), at);
+    add((await judgeWorksheet(workspace, { system, isHandedIn: false }))?.judged, at);
   for (const { folder, at } of rounds) add(await judgeRound(workspace, folder), at);
   return log;
 }

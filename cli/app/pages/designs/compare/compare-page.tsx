@@ -14,12 +14,8 @@ import { compareWithOurs, type Obstacle } from "./compare-with-ours.ts";
 import { SideBySide } from "./side-by-side.tsx";
 
 const OBSTACLES: Readonly<Record<Obstacle, string>> = {
-  noDesign:
-    "This problem has no design that kata can compute, so there is nothing to compare. Read our answer instead.",
   unusable:
     "kata cannot read your file as a design for this problem. Go back to your design to see why, and to correct it or start over.",
-  oldFormat:
-    "Your worksheet has an older format, with one diagram and no requests, so kata cannot compute it. To compare, go back to your design, start over, and draw it on the board.",
   blank:
     "You have not drawn a request yet. Go back to your design and draw one: that is enough to start comparing. If you do not know where to begin, see our answer.",
 };
@@ -47,9 +43,7 @@ export function ComparePage({ slug }: { readonly slug: string }): ReactElement {
         <>
           <p className="soft">
             {isFromRound && "Your design is the one from your latest mock interview. "}
-            Our design is sized for your assumptions, and judged by the same rules as yours.{" "}
-            {compared.isOlderVersion &&
-              "Your worksheet has an older version of the problem, so this is our answer to that version. Start over on your board to get today's problem."}
+            Our design is sized for your assumptions, and judged by the same rules as yours.
           </p>
           <SideBySide
             page={page}

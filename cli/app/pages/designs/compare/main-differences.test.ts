@@ -1,6 +1,5 @@
 import { readFileSync } from "node:fs";
 import { expect, test } from "vitest";
-import { formatOf } from "../../../../../graders/worksheets/format-of.ts";
 import { loadSystem } from "../../../../../graders/designs/authoring/open/load-system.ts";
 import {
   unsizedAnswer,
@@ -22,12 +21,10 @@ import { mainDifferences, topicsOf } from "./topics-of.ts";
 function setUp(slug: string) {
   const system = loadSystem(PACKAGE_ROOT, slug);
   const task = { ...system.design!, answer: withoutValues(slug, system.design!.answer) };
-  const format = formatOf(task);
-  const { edition = 1 } = task;
-  const front = { format: format.number, system: slug, version: system.version, edition, set: {} };
+  const front = { format: 3, system: slug, set: {} };
   const rows: Worksheet["rows"] = new Map();
   const { values } = readAssumptions(system, { front, rows });
-  const subject = subjectFor(system, task, values, format, edition);
+  const subject = subjectFor(system, task, values);
   const text = ourSheetLike(subject, front, rows);
   const ours = parseWorksheet(text);
   return {
@@ -37,7 +34,7 @@ function setUp(slug: string) {
         `${PACKAGE_ROOT}/templates/worksheets/systems/${slug}/${file}.md`,
         "utf8",
       );
-      return withSizes(subject, withChanges(unsizedAnswer(ours, task), changes, format));
+      return withSizes(subject, withChanges(unsizedAnswer(ours, task), changes));
     },
     /** Formats each main difference as a string: its consequence, its standing, and its boxes in both designs. */
     mainOf: (sheet: Worksheet): string[] =>

@@ -6,10 +6,10 @@ import {
   parseWorksheet,
 } from "../../../../../graders/designs/index.ts";
 import { scaffoldSystem } from "../../../../../graders/fixtures/scaffold-system.ts";
-import { subjectOf } from "../../../whiteboard/state/subject-of.ts";
 import { compareWithOurs } from "./compare-with-ours.ts";
 import type { Standing } from "./topic.ts";
 import { topicsOf } from "./topics-of.ts";
+import { sheetSubject } from "../../../../../graders/worksheets/index.ts";
 
 const NOTES = scaffoldSystem();
 const [BLANK = "", ANSWER = ""] = (["candidate", "answers"] as const).map((audience) =>
@@ -31,7 +31,6 @@ function titles(text: string, standing: Standing): string[] {
 test("a sheet with nothing to compare says why", () => {
   expect(compareWithOurs(NOTES, BLANK)).toBe("blank");
   expect(compareWithOurs(NOTES, "Shopping list")).toBe("unusable");
-  expect(compareWithOurs(NOTES, BLANK.replace("worksheet: 3", "worksheet: 1"))).toBe("oldFormat");
 });
 
 test("our answer sheet is alike in everything", () => {
@@ -58,7 +57,7 @@ test("a half-drawn design leaves the rest open", () => {
 test("what the other design has not finished is not called alike or worse", () => {
   const half = ANSWER.replace(/sequenceDiagram\s+Client->>Load balancer: list[^`]*/, "");
   const [yours, theirs] = [parseWorksheet(ANSWER), parseWorksheet(half)];
-  const open = topicsOf(compareDesigns(subjectOf(NOTES, yours)!, [yours, theirs]))
+  const open = topicsOf(compareDesigns(sheetSubject(NOTES, yours)!, [yours, theirs]))
     .filter(({ standing }) => standing === "open")
     .map(({ title }) => title);
   expect(open).toEqual(expect.arrayContaining(["List notes", "Monthly cost", "Peak"]));

@@ -40,7 +40,7 @@ export function FriendPanel(props: Props): ReactElement {
 
 function Moves({ session, blank, setHandingIn, log }: Props): ReactElement {
   const { system, change, isPaused } = session;
-  const { sheet, hasBoard } = useWhiteboard();
+  const { sheet } = useWhiteboard();
   const dispatch = useDispatch();
   const applyTwist = (): void => {
     log([
@@ -56,8 +56,8 @@ function Moves({ session, blank, setHandingIn, log }: Props): ReactElement {
   return (
     <>
       <p>
-        <strong>Your friend leads.</strong> Talk to them, and ask them for numbers.{" "}
-        {hasBoard && "For your estimates, choose “Show the whole worksheet” in the menu."}
+        <strong>Your friend leads.</strong> Talk to them, and ask them for numbers. For your
+        estimates, choose “Show the whole worksheet” in the menu.
       </p>
       <details open>
         <summary>The problem</summary>
@@ -94,13 +94,13 @@ function Moves({ session, blank, setHandingIn, log }: Props): ReactElement {
 }
 
 function HandIn({ isLogging, setHandingIn, log }: Props): ReactElement {
-  const { sheet, hasBoard } = useWhiteboard();
+  const { sheet } = useWhiteboard();
   return (
     <>
       <p role="status">
         <strong>While your friend writes their feedback:</strong> kata grades only what is on your
-        worksheet, so add the estimates, tables and API that you only said aloud.{" "}
-        {hasBoard && "Then answer what is left under Questions."}
+        worksheet, so add the estimates, tables and API that you only said aloud. Then answer what
+        is left under Questions.
       </p>
       <div className="moves">
         <Button

@@ -1,8 +1,8 @@
 import { ourSheetLike, readSheet } from "../../../../../graders/designs/index.ts";
 import type { PageData } from "../../../../ui/worksheet/page-data.ts";
 import type { SharedBoards } from "../../../../workspace/api/group.ts";
-import { subjectOf } from "../../../whiteboard/state/subject-of.ts";
 import type { Design, Obstacle } from "./read-design.ts";
+import { sheetSubject } from "../../../../../graders/worksheets/index.ts";
 
 export type MemberDesign = SharedBoards["entries"][number];
 
@@ -34,8 +34,8 @@ export function choicesOf(page: PageData, entries: readonly MemberDesign[]): Cho
     entry,
   }));
   const { worksheet } = readSheet(page.markdown);
-  const subject = subjectOf(page.system, worksheet);
-  if (subject === undefined || worksheet.front === undefined) return members;
+  const subject = sheetSubject(page.system, worksheet);
+  if (worksheet.front === undefined) return members;
   const sheet = ourSheetLike(subject, worksheet.front, worksheet.rows);
   return [...members, { key: OURS, name: "Our design", sheet, entry: undefined }];
 }

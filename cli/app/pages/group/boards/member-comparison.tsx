@@ -15,16 +15,13 @@ interface Props {
   readonly other: Column;
 }
 
-const OTHER_FORMAT =
-  "One of the two worksheets has an older format, whose steps are written in English, so kata cannot match their steps. Its owner can convert it: `kata worksheet grade <file> --upgrade`";
-
 /** What differs between the user's design and one member's. */
 export function MemberComparison({ page, own, other }: Props): ReactElement {
   const { slug, title } = page.system;
   const [yours, theirs] = [own.design, other.design];
   const comparison = useMemo(
     () =>
-      yours && yours.subject.format === theirs?.subject.format
+      yours && theirs
         ? compareDesigns(yours.subject, [yours.worksheet, theirs.worksheet])
         : undefined,
     [yours, theirs],
@@ -44,7 +41,7 @@ export function MemberComparison({ page, own, other }: Props): ReactElement {
       </PageHeader>
       {comparison === undefined ? (
         <EmptyState title="Nothing to compare yet">
-          {withCode((own.obstacle ?? other.obstacle)?.why ?? OTHER_FORMAT)}
+          {withCode((own.obstacle ?? other.obstacle)?.why ?? "")}
         </EmptyState>
       ) : (
         <>

@@ -15,7 +15,6 @@ test.each([
     false,
   ],
   ["over a megabyte", sound + "x".repeat(1_000_000), /not a worksheet/, false],
-  ["the first format", blank.replace("worksheet: 3", "worksheet: 1"), /older format/, true],
   ["too many boxes", sound.replace("| Kafka ", `${manyBoxes}| Kafka `), /too large/, true],
   ["a broken line", sound.replace("Owner->>Load balancer:", "Owner=>"), /cannot read line/, true],
 ])("%s gets a reason in place of figures", (_, text, why, canOpen) => {

@@ -9,7 +9,7 @@ import {
   type Worksheet,
 } from "../../../../../graders/designs/index.ts";
 
-import { subjectOf } from "../../../whiteboard/state/subject-of.ts";
+import { sheetSubject } from "../../../../../graders/worksheets/index.ts";
 
 /** A design that can be computed and drawn beside others. */
 export interface Design extends JudgedDesign {
@@ -45,12 +45,7 @@ function judge(system: System, text: string): Design | Obstacle {
       why: "This is not a worksheet for this problem. Ask for a new share.",
       canOpen: false,
     };
-  const subject = subjectOf(system, worksheet);
-  if (subject === undefined)
-    return {
-      why: "This worksheet has an older format, with one diagram and no requests, so kata cannot put it under load.",
-      canOpen: true,
-    };
+  const subject = sheetSubject(system, worksheet);
   const steps = board.diagrams.flatMap((it) => it.steps);
   if (board.boxes.length > MAX_BOXES || steps.length > MAX_STEPS)
     return { why: "This design is too large to show beside others.", canOpen: true };

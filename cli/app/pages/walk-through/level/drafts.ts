@@ -21,7 +21,7 @@ export function dropDrafts(system: string): void {
 
 /**
  * Extracts a worksheet's assumptions, tables, boxes and steps, so that a draft survives a release that changes only
- * the edition or the instructions.
+ * the instructions.
  */
 function designIn(sheet: string): string | undefined {
   return sheet.match(/^(?:set:|[-|] | {2}).*/gm)?.join("\n");

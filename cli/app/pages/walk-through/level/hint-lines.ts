@@ -51,7 +51,7 @@ export function generatedHints(
   { sheet, solvedSheet }: Pick<Level, "sheet" | "solvedSheet">,
 ): GeneratedHints {
   const reader = readerOf(subject);
-  const all = partDifferences(reader.dialect, sheet, solvedSheet);
+  const all = partDifferences(sheet, solvedSheet);
   const parts = all.filter((it) => !isOfNewTable(it, all));
   const requests = stepDifferences(reader, sheet, solvedSheet).flatMap((request) => {
     const lines = request.steps.flatMap((it) => blankStep(it, request) ?? []);

@@ -21,7 +21,7 @@ import { LevelDebrief } from "./level-debrief.tsx";
 import { LevelHelp } from "./level-help.tsx";
 
 /** The kinds of open item that the learner answers in a form. All other kinds are fixed on the board. */
-const ASKING = ["choose", "proposals", "tick", "size", "partitionKey"];
+const ASKING = ["choose", "proposals", "tick", "partitionKey"];
 
 interface Props extends LevelProps {
   readonly steps: StepEditing;

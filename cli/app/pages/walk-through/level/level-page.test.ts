@@ -90,9 +90,9 @@ test("hints come in three steps, change nothing, and stay while the editor is op
   expect(isSolved()).toBe(false);
 });
 
-test("a draft is dropped once its level starts from another design, and not for a new edition", () => {
+test("a draft is dropped once its level starts from another design, and not for new instructions", () => {
   const start = ours.stages.find(({ id }) => id === RACE)!.level!.sheet;
-  const older = start.replace("edition: 5", "edition: 4").replace("One step per line", "Steps");
+  const older = start.replace("One step per line", "Steps");
   keepDraft("uber", RACE, older, "draft");
   expect(readDraft("uber", RACE, start)).toBe("draft");
   const changed = start.replace("write trips", "read trips");

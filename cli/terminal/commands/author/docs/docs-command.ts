@@ -1,10 +1,11 @@
-import { lstatSync, readFileSync } from "node:fs";
+import { lstatSync } from "node:fs";
 import { dirname, join } from "node:path";
 import {
   cannotWrite,
   isFile,
   namesIn,
   pathFrom,
+  readTextFile,
   saveFile,
   withCrlf,
   withLf,
@@ -126,7 +127,7 @@ async function updatePages(
   for (const [file, refresh] of pages) {
     // Never write through a link: it could point outside the collection.
     if (!lstatSync(file, { throwIfNoEntry: false })?.isFile()) continue;
-    const page = readFileSync(file, "utf8");
+    const page = readTextFile(file);
     update(file, page, await refresh(withLf(page)));
   }
 }
@@ -135,7 +136,7 @@ function updatePythonFiles(kata: Kata, update: UpdateFile): void {
   for (const [file, fresh] of generatedPythonFiles(kata)) {
     const found = lstatSync(file, { throwIfNoEntry: false });
     if (found?.isFile() === false || !lstatSync(dirname(file)).isDirectory()) continue;
-    update(file, found === undefined ? "" : readFileSync(file, "utf8"), fresh);
+    update(file, found === undefined ? "" : readTextFile(file), fresh);
   }
 }
 

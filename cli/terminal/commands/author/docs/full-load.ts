@@ -17,7 +17,6 @@ export function fullLoad(
   invalid: (why: string) => KataError,
 ): FullLoad {
   const { design } = system;
-  if (design === undefined) throw invalid(`the worksheet ${worksheet} has no design problem`);
   const amounts = amountsOf(system, assumptionValues(system, {}));
   const product = (...formulas: string[]): number => {
     const formula = formulas.map((it) => `(${it})`).join(" * ");

@@ -42,6 +42,6 @@ export async function refreshScaleFigures(page: string, kata: Kata): Promise<str
   }
   const ours = extrapolate(load, (loadTest) => loadTests.get(loadTest)?.usage)?.yours;
   if (ours === undefined) throw invalid("name at least one method");
-  const manifest = JSON.parse(page.replace(/^\uFEFF/, "")) as KataManifest;
+  const manifest = JSON.parse(page) as KataManifest;
   return formatManifest({ ...manifest, scaleFigures: { hash, load, ours } });
 }

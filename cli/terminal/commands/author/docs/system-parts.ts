@@ -44,7 +44,7 @@ export function figurePages(kata: Kata): [file: string, refresh: Refresh][] {
         name,
         Object.fromEntries([...loadTests].map(([id, it]) => [id, it?.cost ?? 0])),
       ]);
-    const manifest = JSON.parse(page.replace(/^\uFEFF/, "")) as KataManifest;
+    const manifest = JSON.parse(page) as KataManifest;
     return formatManifest({
       ...manifest,
       actCosts: { hash, designs: Object.fromEntries(designs) },

@@ -37,8 +37,6 @@ export function kataFiles(root: string, kata: NewKata, pack?: Pack): ReadonlyMap
     Object.entries(kata).map(([name, value]) => [name, String(value)]),
   );
   const stubOfSpec = withSlashes(relative(paths.specDir, paths.stub));
-  // Older kata versions read the flat layout, and they require `seeds` in the manifest.
-  const isFlat = paths.isFlat ? "true" : "";
   const isBuiltIn = pack === undefined ? "true" : "";
   // In a pack, a new kata starts as stable, because the pack's build already skips katas that are still the example.
   const status = pack === undefined ? "draft" : "stable";
@@ -48,7 +46,6 @@ export function kataFiles(root: string, kata: NewKata, pack?: Pack): ReadonlyMap
     status,
     chapterTitle: titleFromSlug(chapter),
     stubOfSpec,
-    isFlat,
     isBuiltIn,
   };
   const scaffold = scaffoldOf(kata.kind);

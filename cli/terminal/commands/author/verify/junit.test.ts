@@ -38,10 +38,3 @@ test("a check that was not measured is skipped: neither a failure nor a pass", (
   const noisy = { ...result, findings: [], waived: [], notMeasured: [finding] };
   expect(junitXml([noisy], "/k")).toContain('tests="1" failures="0" errors="0" skipped="1"');
 });
-
-test("a renamed check keeps its released name", () => {
-  const renamed = { ...result, findings: [{ ...finding, check: "spec-duration" }] };
-  expect(junitXml([renamed], "/k")).toContain(
-    'name="two-looks"><properties><property name="checkId" value="spec-duration"/>',
-  );
-});

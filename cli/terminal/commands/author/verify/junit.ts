@@ -1,5 +1,5 @@
 import { relative } from "node:path";
-import { releasedCheckId, type Verification } from "../../../../../graders/katas/index.ts";
+import type { Verification } from "../../../../../graders/katas/index.ts";
 import { escapeMarkup } from "../../../../ui/page/escape-markup.ts";
 
 /** The input for one JUnit suite. `kata` is the suite's name: a kata, or another part of a pack. */
@@ -36,10 +36,6 @@ export function junitXml(results: readonly JunitSuite[], cwd: string): string {
   return `<?xml version="1.0" encoding="UTF-8"?>\n<testsuites>\n${suites.join("\n")}\n</testsuites>\n`;
 }
 
-/** Formats one `<testcase>`. For a renamed check, `name` stays the released ID, and a property holds the current ID. */
 function testCase(kata: string, check: string, body: string): string {
-  const name = releasedCheckId(check);
-  const properties =
-    name === check ? "" : `<properties><property name="checkId" value="${check}"/></properties>`;
-  return `    <testcase classname="${escapeMarkup(kata)}" name="${escapeMarkup(name)}">${properties}${body}</testcase>`;
+  return `    <testcase classname="${escapeMarkup(kata)}" name="${escapeMarkup(check)}">${body}</testcase>`;
 }

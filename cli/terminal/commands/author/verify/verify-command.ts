@@ -19,7 +19,6 @@ import type { VERIFY } from "../usage.ts";
 import { chooseParts } from "./choose-parts.ts";
 import { junitXml } from "./junit.ts";
 import { matrixText } from "./matrix-text.ts";
-import { verificationJson } from "./results-json.ts";
 import { showSameAs } from "./same-as.ts";
 import { verificationText } from "./verification-text.ts";
 import { recordMutant, showMutants } from "./verify-mutants.ts";
@@ -73,7 +72,8 @@ export async function run(outer: CliContext, args: ArgsOf<typeof VERIFY>): Promi
   if (!isText) {
     const json = {
       schemaVersion: 2,
-      results: results.map(verificationJson),
+      // Omits the verdicts: they are in verdicts.json, and would be most of the output.
+      results: results.map((result) => ({ ...result, verdicts: undefined })),
       packs: packs.map(packJson),
     };
     ctx.stdout.write(`${JSON.stringify(json, null, 2)}\n`);

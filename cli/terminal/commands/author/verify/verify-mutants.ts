@@ -12,7 +12,6 @@ import { untilInterrupted } from "../../../io/interrupt.ts";
 import type { ArgsOf } from "../../args-of.ts";
 import type { VERIFY } from "../usage.ts";
 import { mutantsTable, mutantsText } from "./mutants-text.ts";
-import { mutantsJson } from "./results-json.ts";
 
 /** `--mutants`: exits 0 if the specs kill enough mutants, and 1 on findings. */
 export async function showMutants(
@@ -28,7 +27,7 @@ export async function showMutants(
     if (json !== true) ctx.stdout.write(mutantsText(result, kata.reference.file, ctx));
   }
   if (json === true) {
-    const document = { schemaVersion: 1, results: results.map(mutantsJson) };
+    const document = { schemaVersion: 1, results };
     ctx.stdout.write(`${JSON.stringify(document, null, 2)}\n`);
   } else {
     ctx.stdout.write(summary(results, ctx));

@@ -3,7 +3,7 @@ import { join } from "node:path";
 import { z } from "zod";
 import { type Identity, readTime } from "../../../../../graders/class/index.ts";
 import { describeFileError, readInput } from "../../../../../graders/files/index.ts";
-import { MAX_BYTES, oneLine, type Output } from "../../../../../graders/model/index.ts";
+import { decodeText, MAX_BYTES, oneLine, type Output } from "../../../../../graders/model/index.ts";
 
 const Dates = z.object({ due_date: z.string().nullish() }).nullish();
 const Metadata = z.object({
@@ -23,7 +23,7 @@ export function gradescopeTimes(
   const file = join(submission, "..", "submission_metadata.json");
   if (!existsSync(file)) return {}; // Not running on Gradescope.
   try {
-    const text = readInput(file, MAX_BYTES.gradescopeMetadata).toString();
+    const text = decodeText(readInput(file, MAX_BYTES.gradescopeMetadata));
     const { created_at, assignment, users } = Metadata.parse(JSON.parse(text));
     const dueOf = (dates: z.infer<typeof Dates>): string => readTime(dates?.due_date ?? "") ?? "";
     const latest =

@@ -1,6 +1,5 @@
 import type { ClassState, StudentMarks } from "../../../../../graders/class/index.ts";
 import { canvasCsv } from "./canvas-csv.ts";
-import { classroomResult } from "./classroom-result.ts";
 import { gradescopeResults } from "./gradescope-results.ts";
 import { moodleCsv } from "./moodle-csv.ts";
 import { planUpload } from "./plan-upload.ts";
@@ -13,8 +12,6 @@ export function platformFiles(
   students: readonly StudentMarks[],
   cwd: string,
 ): File[] {
-  const eachStudent = (name: (folder: string) => string, build: typeof gradescopeResults): File[] =>
-    students.map((it) => [name(it.folder), `${JSON.stringify(build(it, cwd), null, 2)}\n`]);
   return (rules.formats ?? []).flatMap((format): File[] => {
     switch (format) {
       case "moodle":
@@ -22,9 +19,10 @@ export function platformFiles(
       case "canvas":
         return [["canvas.csv", canvasCsv(planUpload(format, rules, students), rules)]];
       case "gradescope":
-        return eachStudent((it) => `gradescope/results/${it}/results.json`, gradescopeResults);
-      case "github-classroom":
-        return eachStudent((it) => `github-classroom/results/${it}/result.json`, classroomResult);
+        return students.map((it) => [
+          `gradescope/results/${it.folder}/results.json`,
+          `${JSON.stringify(gradescopeResults(it, cwd), null, 2)}\n`,
+        ]);
     }
   });
 }

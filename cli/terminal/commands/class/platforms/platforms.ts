@@ -1,14 +1,3 @@
-export const CLASSROOM_IS_GONE =
-  "GitHub Classroom was shut down on 28 August 2026. For a plain workflow in a student's repository, run: kata class setup student-repo";
-
-const STUDENT_REPO = {
-  scripts: { ".github/workflows/kata.yml": "student-repo/kata.yml.hbs" },
-  // A hidden folder, so that nothing in it is mistaken for a student's attempt.
-  payload: ".kata-course",
-  isReadByStudents: true,
-  next: "Commit its .github/ and .kata-course/ to the repository that students copy.",
-} as const;
-
 /** The platforms that can run an autograder: the files that each needs, and who can read them. */
 export const PLATFORMS = {
   gradescope: {
@@ -22,11 +11,12 @@ export const PLATFORMS = {
     isReadByStudents: false,
     next: "Upload its autograder.zip under Configure Autograder.",
   },
-  "student-repo": STUDENT_REPO,
-  // The old name of `student-repo`. It keeps its file name, so that a rerun overwrites the existing workflow.
-  "github-classroom": {
-    ...STUDENT_REPO,
-    scripts: { ".github/workflows/classroom.yml": "student-repo/kata.yml.hbs" },
+  "student-repo": {
+    scripts: { ".github/workflows/kata.yml": "student-repo/kata.yml.hbs" },
+    // A hidden folder, so that nothing in it is mistaken for a student's attempt.
+    payload: ".kata-course",
+    isReadByStudents: true,
+    next: "Commit its .github/ and .kata-course/ to the repository that students copy.",
   },
   "github-actions": {
     scripts: { ".github/workflows/grade-class.yml": "github-actions/grade-class.yml.hbs" },

@@ -2,7 +2,6 @@ import { spawnSync } from "node:child_process";
 import { randomInt } from "node:crypto";
 import * as fs from "node:fs";
 import { join, relative } from "node:path";
-import { type Zippable, zipSync } from "fflate";
 import { localZone, type Rules, type ClassDesign } from "../../../../../graders/class/index.ts";
 import {
   describeFileError,
@@ -16,17 +15,24 @@ import {
   removeScratchFolder,
   render,
   replaceFile,
-  withSlashes,
   safeDesignFiles,
+  withSlashes,
 } from "../../../../../graders/files/index.ts";
 import {
   checkPackFiles,
   kataTrees,
+  packageVersion,
   packManifest,
   packProof,
   openPack,
 } from "../../../../../graders/katas/index.ts";
-import { type Kata, KataError, MAX_BYTES, type Pack } from "../../../../../graders/model/index.ts";
+import {
+  decodeText,
+  type Kata,
+  KataError,
+  MAX_BYTES,
+  type Pack,
+} from "../../../../../graders/model/index.ts";
 import type { CliContext } from "../../../../context.ts";
 import {
   narrowContents,
@@ -34,21 +40,21 @@ import {
 } from "../../../../workspace/packs/contents/pack-contents.ts";
 import { buildForStudents } from "../../../dialogues/packs/build-for-students.ts";
 import { requireProof } from "../../../../workspace/katas/require-proof.ts";
+import { zipFiles } from "../../../../workspace/zip/zip-archive.ts";
 import { terminalFrontEnd } from "../../../dialogues/terminal-front-end.ts";
+import { versionName } from "../version-name.ts";
 import { type Platform, PLATFORMS } from "./platforms.ts";
 
 export interface Autograder extends Pick<Rules, "due" | "latePenalty" | "timeZone"> {
   readonly platform: Platform;
   readonly katas: readonly Kata[];
-  readonly designs: readonly Pick<ClassDesign, "source" | "set" | "edition">[];
+  readonly designs: readonly Pick<ClassDesign, "source" | "set">[];
   readonly dir: string;
   /** Defaults to a random seed. */
   readonly freshSeed?: number | undefined;
 }
 
 const MARK = "Written by kata class setup, which may overwrite it.";
-/** The edition to assume for an autograder whose script has no `--edition`. Such older scripts graded by edition 2. */
-const EDITION_OF_EARLY_AUTOGRADERS = 2;
 /** Maximum size of a script to read. Far larger than any script that we generate. */
 const MAX_SCRIPT_BYTES = 100_000;
 
@@ -66,6 +72,7 @@ export async function writeAutograder(ctx: CliContext, autograder: Autograder): 
   // Verifies the katas now, because the platform does not verify them again.
   for (const kata of katas)
     await requireProof(ctx, terminalFrontEnd(ctx), kata, { isForOthers: true });
+  warnOfOtherVersion(ctx, autograder);
   const steps: string[] = [next];
   if (platform === "github-actions")
     steps.push(`Its TZ says that times without a zone in roster.csv are in ${localZone()}.`);
@@ -86,7 +93,7 @@ export async function writeAutograder(ctx: CliContext, autograder: Autograder): 
       const mode = name.endsWith(".yml") ? 0o666 : 0o777;
       replaceFile(join(dir, name), render(`class/${template}`, data), mode);
     }
-    if (platform === "gradescope") writeZip(dir, Object.keys(scripts), payload);
+    if (platform === "gradescope") await writeZip(dir, Object.keys(scripts), payload);
   } catch (error) {
     if (error instanceof KataError) throw error;
     const again = "Fix this, then run the same command.";
@@ -99,14 +106,18 @@ export async function writeAutograder(ctx: CliContext, autograder: Autograder): 
   return steps;
 }
 
-/** Returns the edition of the design rules that the autograder in `dir` uses, if there is one and it grades designs. */
-export function editionOfAutograder(platform: Platform, dir: string): number | undefined {
-  for (const name of Object.keys(PLATFORMS[platform].scripts)) {
-    const script = ourScript(join(dir, name)) ?? "";
-    if (script.includes(" --designs "))
-      return Number(/ --edition (\d+)/.exec(script)?.[1] ?? EDITION_OF_EARLY_AUTOGRADERS);
-  }
-  return undefined;
+/** Warns before an autograder for designs gets another version of kata, since its students would face other rules. */
+function warnOfOtherVersion(ctx: CliContext, { platform, designs, dir }: Autograder): void {
+  const script = Object.keys(PLATFORMS[platform].scripts)
+    .map((name) => ourScript(join(dir, name)))
+    .find((text) => text?.includes(" --designs "));
+  if (script === undefined || designs.length === 0) return;
+  const [, version] = / kata-version: (\S+)/.exec(script) ?? [];
+  if (version === packageVersion()) return;
+  ctx.stderr.write(
+    `Warning: this autograder had ${versionName(version)}, and now gets ${versionName(packageVersion())}, whose rules may differ.\n` +
+      "If students have been graded by it, do not hand it out. Run this command with the earlier version instead.\n",
+  );
 }
 
 function packsOf(ctx: CliContext, { katas, designs }: Autograder): Pack[] {
@@ -158,7 +169,7 @@ function mayReplace(script: string): boolean {
 /** The text of a script, if kata wrote it. */
 function ourScript(file: string): string | undefined {
   try {
-    const text = readInput(file, MAX_SCRIPT_BYTES).toString();
+    const text = decodeText(readInput(file, MAX_SCRIPT_BYTES));
     return text.includes(MARK) ? text : undefined;
   } catch {
     return undefined;
@@ -175,7 +186,7 @@ function scriptData(autograder: Autograder, packs: readonly string[]): Record<st
     latePenalty = 0,
   } = autograder;
   return {
-    mark: MARK,
+    mark: `${MARK} kata-version: ${packageVersion()}`,
     node: process.versions.node,
     payload: PLATFORMS[platform].payload,
     packs: packs.map((path) => ` --pack ${path}`).join(""),
@@ -198,7 +209,6 @@ function taskOptions({ katas, designs }: Autograder): string {
     ...Object.entries(lists).flatMap(([option, slugs]) =>
       slugs.length === 0 ? [] : `--${option} ${slugs.join(",")}`,
     ),
-    ...(designs.length === 0 ? [] : [`--edition ${Math.max(...designs.map((it) => it.edition))}`]),
     // Quotes for bash, which runs the scripts whatever this machine's shell is.
     ...[...new Set(pairs)].map((pair) => `--set '${pair.replaceAll("'", "'\\''")}'`),
   ].join(" ");
@@ -239,15 +249,13 @@ function copyPack(pack: Pack, target: string): void {
 }
 
 /** Writes autograder.zip, with the scripts at the root of the archive as Gradescope expects. */
-function writeZip(dir: string, scripts: readonly string[], payload: string): void {
-  // A zip holds a Unix file's mode in the upper half of its attributes. System 3 is Unix.
-  const entry = (file: string, mode: number): Zippable[string] => [
-    fs.readFileSync(file),
-    { os: 3, attrs: mode << 16 },
-  ];
-  const entries: Zippable = {};
-  for (const name of scripts) entries[name] = entry(join(dir, name), 0o100755);
-  for (const file of filesUnder(join(dir, payload)))
-    entries[withSlashes(relative(dir, file))] = entry(file, 0o100664);
-  replaceFile(join(dir, "autograder.zip"), zipSync(entries));
+async function writeZip(dir: string, scripts: readonly string[], payload: string): Promise<void> {
+  const paths = filesUnder(join(dir, payload)).map((file) => withSlashes(relative(dir, file)));
+  const zip = await zipFiles(
+    [...scripts, ...paths].map((path) => [
+      path,
+      { bytes: fs.readFileSync(join(dir, path)), executable: scripts.includes(path) },
+    ]),
+  );
+  replaceFile(join(dir, "autograder.zip"), zip);
 }

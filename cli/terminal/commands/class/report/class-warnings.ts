@@ -1,5 +1,6 @@
 import {
   type ClassState,
+  earlierRuns,
   LATE_IN_CANVAS,
   type Mark,
   type StudentMarks,
@@ -12,6 +13,7 @@ import {
   warnThat,
 } from "../../../../ui/class/warning.ts";
 import { planUpload, type UploadCell } from "../platforms/plan-upload.ts";
+import { versionName } from "../version-name.ts";
 import { uploadWarnings } from "./upload-warnings.ts";
 
 type Students = readonly StudentMarks[];
@@ -48,6 +50,7 @@ export function classWarnings(state: ClassState, students: Students): Warning[] 
       withStatus("incomparable"),
       "Ask for a worksheet for today's problem, or grade them yourself.",
     ),
+    versionWarnings(state),
     warnAbout(
       "Worksheets that keep their grades from before an upgrade of kata",
       keptGrades(students),
@@ -76,7 +79,7 @@ export function classWarnings(state: ClassState, students: Students): Warning[] 
     ),
     warnAbout("A second attempt was not graded", withRemark("second-copy"), SEE_NOTES),
     warnAbout(
-      "Worksheets with another version, edition or assumptions, graded by yours instead",
+      "Worksheets with another version or assumptions, graded by yours instead",
       withRemark("other-terms"),
       "If you handed out other assumptions, give them with --set.",
     ),
@@ -107,6 +110,24 @@ export function classWarnings(state: ClassState, students: Students): Warning[] 
       warnThat(`${slug} is from a pack for students: its budgets are estimates.`),
     ),
   ].flat();
+}
+
+/** Warns if the class has used two versions of kata, since late work then faces other rules than the rest. */
+function versionWarnings(state: ClassState): Warning[] {
+  for (const task of state.katas) {
+    const version = task.design?.kataVersion;
+    const other = earlierRuns(state, task).find(({ design }) => design?.kataVersion !== version);
+    if (other === undefined) continue;
+    const [first, now] = [versionName(other.design?.kataVersion), versionName(version)];
+    return [
+      warnThat(
+        `This class began with ${first}, and this run used ${now}, whose rules may differ. ` +
+          "Unchanged worksheets keep their marks, but new and edited ones got today's rules. " +
+          "To treat all students alike, grade with the version that the class began with, or add --regrade.",
+      ),
+    ];
+  }
+  return [];
 }
 
 /** Lists each worksheet whose grade `--regrade` would change, and how. */

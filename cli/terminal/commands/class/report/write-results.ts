@@ -7,7 +7,6 @@ import {
   type Item,
   itemsOf,
   type KataSummary,
-  latestEditionOf,
   openDisputes,
   type ResultsFolder,
   type StudentMarks,
@@ -48,7 +47,6 @@ const PER_STUDENT = {
   feedback: /\.html$/,
   sheets: /\.md$/,
   "gradescope/results": /^results\.json$/,
-  "github-classroom/results": /^result\.json$/,
 };
 
 /** Writes every table and page and prints a summary. Exits 5 if a submission has no verdict yet. */
@@ -99,7 +97,6 @@ export function writeResults(
 
   const katas = state.katas.map(({ slug }) => summarize(students, slug));
   const warnings = attention.map(warningText);
-  const designEdition = latestEditionOf(state.katas);
   if (isJson) {
     const grades = students.flatMap(({ student, id, submitted, daysLate, marks }) =>
       marks.map((mark) => ({
@@ -118,7 +115,6 @@ export function writeResults(
     const all = {
       folder: results.path,
       freshSeed,
-      designEdition,
       katas,
       grades,
       items,
@@ -131,7 +127,6 @@ export function writeResults(
     const folder = pathFrom(ctx.cwd, results.path);
     const changes = keptGrades(students).map(({ name, detail }) => `${name}, ${detail}`);
     const lines = [
-      ...editionLines(state),
       ...katas.flatMap((kata) => polishNote(kata) ?? []).map((note) => wrap(note, ctx.columns)),
       wrap(`Wrote to ${folder}: ${names.join(", ")}`, ctx.columns, "", "  "),
       `Open:    ${join(folder, "index.html")}`,
@@ -204,14 +199,6 @@ function removeStale(
   } catch {
     // The folder was never written, or is not empty.
   }
-}
-
-function editionLines({ katas }: ClassState): string[] {
-  const designs = katas.flatMap(({ design }) => design ?? []);
-  const editions = new Set(designs.map(({ edition }) => edition));
-  if (editions.size > 1)
-    return designs.map((it) => `${it.system} is graded by edition ${it.edition} of the rules.`);
-  return [...editions].map((it) => `Worksheets are graded by edition ${it} of the rules.`);
 }
 
 /** Lists the disputes that await an override, each with the student's reason and the command that accepts it. */

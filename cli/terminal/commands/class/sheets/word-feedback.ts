@@ -12,7 +12,7 @@ export function wordFeedback(report: WorksheetReport, review: Review): SheetFeed
   const { scores, summary, details } = wholeReport(report, { review, isFinishedRound: true });
   // Omits the computed verdict if there are overrides, which may overturn it. Also omits it for a failing design,
   // which shows "Left to do" instead: its verdict can be "No verdict yet", which would contradict its grade.
-  const hasVerdict = report.claimed === null && (report.reached || report.design === null);
+  const hasVerdict = report.claimed === null && report.reached;
   return {
     verdict: hasVerdict ? verdictText(report, ["points"]) : "",
     scores: scores.map((row) =>

@@ -1,6 +1,6 @@
 import { join, resolve } from "node:path";
 import { pathFrom, shellWord } from "../../../../../graders/files/index.ts";
-import { KataError, plural } from "../../../../../graders/model/index.ts";
+import { KataError, plural, withoutControls } from "../../../../../graders/model/index.ts";
 import { findWorkspace, mocksOf, readRecords } from "../../../../../graders/records/index.ts";
 import type { DiscussionQuestion } from "../../../../../graders/rounds/index.ts";
 import type { Debrief } from "../../../../../graders/study/index.ts";
@@ -14,7 +14,7 @@ import {
 } from "../../../../workspace/rounds/design/debrief-markdown.ts";
 import { openSession, type OpenSession } from "../../../../workspace/rounds/design/open-session.ts";
 import { rateAnswer } from "../../../../workspace/rounds/design/rate-answer.ts";
-import { readDebrief } from "../../../../workspace/rounds/design/round-files.ts";
+import { ratedDebrief, readReport } from "../../../../workspace/rounds/design/read-report.ts";
 import { type LineSource, readLines } from "../../../io/line-source.ts";
 import { ask } from "../../../io/prompt.ts";
 import { paragraph } from "../short-drills/dialogue.ts";
@@ -41,7 +41,7 @@ export async function openEndedRound(ctx: CliContext, path?: string): Promise<Op
 
 /** The debrief for `--json`. It omits `details`, which is only prose and is in the report file. */
 export function debriefJson(ctx: CliContext, open: OpenSession): Omit<Debrief, "details"> {
-  const { details: _, ...page } = readDebrief(ctx, open);
+  const { details: _, ...page } = ratedDebrief(ctx, open, readReport(ctx, open));
   return page;
 }
 
@@ -49,13 +49,14 @@ export function debriefJson(ctx: CliContext, open: OpenSession): Omit<Debrief, "
 export async function showDebrief(ctx: CliContext, open: OpenSession): Promise<void> {
   const print = (parts: readonly string[]): void =>
     void ctx.stdout.write(`\n${renderMarkdown(parts.join("\n\n"), ctx)}\n`);
-  const debrief = readDebrief(ctx, open);
+  const earned = readReport(ctx, open);
+  const debrief = ratedDebrief(ctx, open, earned);
   const { length } = debrief.discussion;
-  print(debriefMarkdown(debrief));
+  print(earned.written ? [withoutControls(earned.written.page)] : debriefMarkdown(debrief));
   if (length > 0 && ctx.isTty && process.stdin.isTTY) {
     const lines = readLines(process.stdin, process.stdout);
     const hasRated = await rateAnswers(ctx, open, debrief, lines).finally(() => lines.close());
-    const updated = hasRated ? readDebrief(ctx, open) : undefined;
+    const updated = hasRated ? ratedDebrief(ctx, open, earned) : undefined;
     if (updated !== undefined) print([...resultMarkdown(updated), ...workMarkdown(updated)]);
   }
   const { dir, report, worksheet } = open.folder;
@@ -84,7 +85,7 @@ async function rateAnswers(
     const made = await tickPoints(ctx, lines, question, { maySkip: true });
     if (made === undefined) break;
     if (made === "skipped") continue;
-    await rateAnswer(ctx, open, question.id, made);
+    rateAnswer(ctx, open, question.id, made);
     hasRated = true;
   }
   return hasRated;

@@ -125,17 +125,13 @@ function planJson({ chosen, dates, standing, mock, today, isBegun, language }: P
 }
 
 function daysJson(dates: readonly PlannedDate[]): object[] {
-  let drillVisits = 0;
   return dates.map(({ date, work, items }) => ({
     date,
     day: work?.day.id ?? null,
     title: work?.day.title ?? null,
     topics: work?.day.topics ?? [],
-    // Numbers the drill items in the released field `step`, like the lesson cards that drills replace.
-    items: items.map((it) => (it.kind === "drills" ? { ...it, step: (drillVisits += 1) } : it)),
+    items,
     reading: work?.day.reading ?? null,
-    // Always empty. It is kept because it is a released field.
-    planned: [],
   }));
 }
 

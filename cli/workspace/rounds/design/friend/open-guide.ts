@@ -1,4 +1,4 @@
-import { atVersion, openWalkThrough } from "../../../../../graders/worksheets/index.ts";
+import { openWalkThrough } from "../../../../../graders/worksheets/index.ts";
 import {
   openSystem,
   readOverrides,
@@ -34,13 +34,15 @@ interface Options {
  */
 export async function openGuide(
   ctx: CliContext,
-  { system: slug, version, level, minutes, seed, overrides: asked }: RoundTerms,
+  { system: slug, level, minutes, seed, overrides: asked }: RoundTerms,
   { role = "friend", prefix }: Options = {},
 ): Promise<GuideData> {
   const workspace = findWorkspace(ctx.cwd);
   const definition = await openSystem(workspace, slug);
-  const current = atVersion(definition, version);
-  const system = { ...current, conventions: { ...current.conventions, ...(prefix && { prefix }) } };
+  const system = {
+    ...definition,
+    conventions: { ...definition.conventions, ...(prefix && { prefix }) },
+  };
   const set = Object.entries(asked).map(([name, value]) => `${name}=${value}`);
   const overrides = readOverrides(system, { cwd: ctx.cwd, set });
   const walkThrough = warnIfDamaged(

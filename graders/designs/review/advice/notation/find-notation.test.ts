@@ -21,9 +21,9 @@ const answerOf = memoized((slug) =>
   }),
 );
 
-function toDoOf(slug: string, text: string, edition = 4) {
+function toDoOf(slug: string, text: string) {
   const sheet = parseWorksheet(text);
-  const report = gradeWorksheet(systemOf(slug), sheet, { hints: false, threshold: 60, edition });
+  const report = gradeWorksheet(systemOf(slug), sheet, { threshold: 60 });
   return reviewWorksheet(systemOf(slug), sheet, report).toDo;
 }
 
@@ -93,7 +93,7 @@ test("a lone read is not offered for a fan-out that breaks in another request", 
 test("a condition on an insert is not offered for a race", () => {
   const insert = "write refunds [mode=insert, guard=check, ";
   const text = answerOf("payments").replace(/write payments \[guard=lock\].*?refunds \[/, insert);
-  const [item] = toDoOf("payments", text, 3);
+  const [item] = toDoOf("payments", text);
   expect(item).toMatchObject({ check: "request.refund", isFailure: true });
   expect(item?.notation?.join("\n") ?? "").not.toMatch(/insert, guard=(?!check)/);
 });
@@ -109,7 +109,7 @@ test("a cache that needs replicas is offered neither fewer of them nor a key tha
   const text = answerOf("distributed-cache")
     .replace(/^\| Cache +\| cache .*/m, "| Cache | cache | | | 3 | key |")
     .replace(/(?<=Web->>Cache: read items).*/, " routed by key");
-  const items = toDoOf("distributed-cache", text, 5);
+  const items = toDoOf("distributed-cache", text);
   expect(items.map(({ note }) => note?.rule)).toContain("needs-replicas");
   for (const row of items.flatMap(({ notation = [] }) => notation))
     expect(row).toMatch(/\| (?:[4-9]|\d\d+) \| key \|$/);
@@ -120,5 +120,5 @@ test("a producer is told to wait until its message is stored, not to ack after p
     /(?<=Collector->>Buffer: send).*/,
     " [ack=none, route=by:service, shipWriteLogsStep=none]",
   );
-  expect(toDoOf("log-pipeline", text, 5)[0]?.notation?.join()).toContain("ack=stored");
+  expect(toDoOf("log-pipeline", text)[0]?.notation?.join()).toContain("ack=stored");
 });

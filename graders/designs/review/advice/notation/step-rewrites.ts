@@ -204,7 +204,7 @@ export function* patternRewrites(failure: Failure, step: Step): Generator<Rewrit
   if (failure.finding.rule === "needless-wait") yield replacing(line, text.replace("->>", "-)"));
 }
 
-/** The TTLs to try for a new cache. None exceeds the problem's limit, even in an edition that does not check that limit. */
+/** The TTLs to try for a new cache. None exceeds the problem's limit. */
 function ttlsFor(failure: Failure, read: Step): string[] {
   const { blueprint } = failure;
   const route = routeOf(failure, read);

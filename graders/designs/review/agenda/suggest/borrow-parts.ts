@@ -22,7 +22,7 @@ export function* borrowedParts(
   text: string,
   item: OpenItem,
 ): Generator<string> {
-  const { system, edition } = subject;
+  const { system } = subject;
   const [finding] = item.findings;
   const part = item.kind === "write" ? item.part : finding?.part;
   const route = blueprint.routes.find(({ steps }) => steps.some(({ line }) => line === item.line));
@@ -38,15 +38,15 @@ export function* borrowedParts(
   ];
   const { entities, placements } = blueprint.design.keys.model;
   const withOperation = (sheet: string, { id, http }: Operation): string => {
-    const lines = operationText(system, sheet, edition, id);
-    return lines ? withOperationText(system, sheet, edition, { ...lines, own: http }) : sheet;
+    const lines = operationText(system, sheet, id);
+    return lines ? withOperationText(system, sheet, { ...lines, own: http }) : sheet;
   };
   const tables = entities.map((entity) => ({
     names: [entity.id, dataOf(blueprint, entity), placements.get(entity.id)?.[0]?.table.name],
     isRequired: entity.required && part === "dataModel",
     write: (sheet: string) => withTable(blueprint, sheet, entity),
   }));
-  const operations = coreOperations(system, edition).map((operation) => ({
+  const operations = coreOperations(system).map((operation) => ({
     names: [operation.id, operation.label],
     isRequired:
       part === "api" &&

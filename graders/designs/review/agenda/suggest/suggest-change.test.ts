@@ -59,10 +59,10 @@ test.for([
     const ideas = [];
     while (ideas.length < MAX_CHANGES) {
       const sheet = readSheet(text).worksheet;
-      const report = gradeWorksheet(system, sheet, { hints: false, threshold: 60 });
+      const report = gradeWorksheet(system, sheet, { threshold: 60 });
       if (report.reached) break;
       const calculation = calculateSheet(subject, sheet);
-      const findings = findingsOf(report.design!, calculation, subject.format);
+      const findings = findingsOf(report.design!, calculation);
       const [item] = agendaOf(subject, report, calculation, findings).flatMap(({ items }) => items);
       const change = suggestChange(subject, text, item!);
       expect(change, item?.says.rule).toBeDefined();

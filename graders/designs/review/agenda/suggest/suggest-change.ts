@@ -2,7 +2,6 @@ import type { Choice } from "../../../design/choice.ts";
 import { type Step, isAwaited, stepNameOf } from "../../../design/design.ts";
 import { type OpenQuestion, withEdits } from "../../../design/open-question.ts";
 import { withAttribute } from "../../../sheet/drawing/step-label.ts";
-import { TYPED } from "../../../sheet/edit/dialect.ts";
 import { addBox } from "../../../sheet/edit/edit-boxes.ts";
 import { appendToSection, editAsLf, lineAt } from "../../../sheet/edit/edit-lines.ts";
 import { withoutStaleAnswers } from "../../../sheet/edit/edit-tables.ts";
@@ -65,7 +64,6 @@ export function suggestChange(
   sheet: string,
   item: OpenItem,
 ): SuggestedChange | undefined {
-  if (subject.format.dialect !== TYPED) return undefined;
   const text = sheet.replaceAll("\r\n", "\n");
   const passesGate = fixGate(subject, readSheet(text).worksheet);
   const tried = new Set([text]);
