@@ -180,3 +180,9 @@ export interface Transaction extends Pick<TransactionControl, "isolation" | "isQ
   /** The line that identifies it: its `BEGIN` or its block, or else its `COMMIT`. */
   readonly line: number;
 }
+
+/** What the application does between two statements: `stop if sold >= total`, `go on`, `let left = total - sold`. */
+export type AppCheck =
+  | { readonly action: "stop" | "retry"; readonly when?: Condition; readonly isNegated?: true }
+  | { readonly action: "go on" }
+  | { readonly action: "let"; readonly name: string; readonly value: Expr };

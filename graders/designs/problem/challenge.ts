@@ -2,6 +2,7 @@ import { z } from "zod";
 import { type Lesson, LESSONS } from "../text/lessons.ts";
 import { Condition } from "./condition.ts";
 import { Id, SkillId, Text } from "./fields.ts";
+import { Scenarios } from "./scenario.ts";
 
 /** Selects findings by name, and optionally by their request and their data. */
 export const Coverage = z.strictObject({
@@ -27,6 +28,7 @@ export const Challenge = z.strictObject({
     answer: Text,
     needs: z.array(Condition).min(1).optional(),
   }),
+  scenarios: Scenarios.optional(),
   untestable: Text.optional(),
   stage: Text.optional(),
   lesson: z.enum(Object.keys(LESSONS) as Lesson[]).optional(),

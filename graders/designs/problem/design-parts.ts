@@ -9,6 +9,7 @@ import { Lookup } from "./lookup.ts";
 import { LETTERS } from "./option-letters.ts";
 import { SlidingWindow, Stall } from "./timed-work.ts";
 import { RangeRead } from "./range-read.ts";
+import { ScenarioSetup } from "./scenario.ts";
 import { Guarantee } from "./guarantee.ts";
 import { Provider } from "./provider-schema.ts";
 import { TaskIncident } from "./incident.ts";
@@ -228,6 +229,7 @@ export const DesignTask = z.strictObject({
   coreRequests: z.array(Id).min(1).max(4).optional(),
   promises: z.array(Guarantee).optional(),
   challenges: z.array(Challenge).min(1).max(7).optional(),
+  scenarioSetup: ScenarioSetup.optional(),
   headlines: z.record(z.string(), z.union([Text, z.tuple([Text, Text])])).optional(),
 });
 export type DesignTask = z.infer<typeof DesignTask>;
