@@ -23,7 +23,7 @@ test("--json has the basis of each passed challenge", async () => {
     { id: "followers", state: "passed", basis: "inspected" },
     { id: "celebrity", state: "passed", basis: "drawn" },
     { id: "viralTweet", state: "passed", basis: "calculated" },
-    { id: "serverDies", state: "passed", basis: "replayed" },
+    { id: "serverDies", state: "passed", basis: "inspected" },
   ]);
 });
 

@@ -30,7 +30,7 @@ export function leftToExplain(
   // A problem-specific question counts as untested: rules only check that a correct answer's parts are drawn.
   const drawn = followUps.find(
     ({ id }) =>
-      coversCheck(challenge, `question.${id}`) && !isReplayed(blueprint, challenge, id, trial),
+      coversCheck(challenge, `question.${id}`) && !isRaceChecked(blueprint, challenge, id, trial),
   );
   const question = drawn ?? statedLogic(challenge, calculation);
   if (question !== undefined) return { ask: question.ask, answers: question.answers, reason };
@@ -59,10 +59,10 @@ export function followUpOf(
 }
 
 /**
- * Whether a replayed race already tests question `id`: a correct option needs only the guard on the raced write, in
+ * Whether the check of a race already covers question `id`: a correct option needs only the guard on the raced write, in
  * one of the challenge's own requests.
  */
-function isReplayed(
+function isRaceChecked(
   blueprint: Blueprint,
   { requests }: Challenge,
   id: string,

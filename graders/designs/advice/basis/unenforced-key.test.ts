@@ -40,5 +40,5 @@ test.for([
   ["MongoDB", SECONDARY],
   ["Postgres", SECONDARY],
 ] as const)("%s enforces %s", ([kind, keys]) => {
-  expect(sentTwice(kind, keys).basis).toBe("replayed");
+  expect(sentTwice(kind, keys).basis).toBe("inspected");
 });

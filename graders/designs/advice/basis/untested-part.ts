@@ -13,7 +13,7 @@ import { unenforcedKey } from "./unenforced-key.ts";
 
 type MainEvent = "race" | "crash";
 
-/** The replayed runs that test each event. Work is delivered or picked up twice when its worker has crashed. */
+/** The checked runs that count for each event. Work is delivered or picked up twice when its worker has crashed. */
 const RUNS_OF: Readonly<Record<MainEvent, readonly TriedRun["event"][]>> = {
   race: ["race", "sameId"],
   crash: ["crash", "redelivery", "rerun"],

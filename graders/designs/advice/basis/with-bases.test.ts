@@ -14,10 +14,15 @@ function ours(slug: string, edits: [string, string][] = []) {
 }
 
 test.for([
-  ["ticket-booking", "sameSeat", "replayed", "Replayed: two requests write one row of `seats`"],
-  ["twitter", "sentTwice", "replayed", "Replayed: Client sends a request twice"],
-  ["twitter", "serverDies", "replayed", "Tweet service crashes between two steps"],
-  ["whatsapp", "sentTwice", "replayed", "twice"],
+  [
+    "ticket-booking",
+    "sameSeat",
+    "inspected",
+    "Checked: a safeguard is stated in case two requests write one row of `seats`",
+  ],
+  ["twitter", "sentTwice", "inspected", "in case Client sends a request twice"],
+  ["twitter", "serverDies", "inspected", "Tweet service crashes between two steps"],
+  ["whatsapp", "sentTwice", "inspected", "twice"],
   ["twitter", "viralTweet", "calculated", "Calculated: “A tweet goes viral"],
   ["twitter", "feeds", "calculated", "at the peak, the busiest box is"],
   ["twitter", "followers", "inspected", "Inspected: the delay of Kafka → Fan-out"],
@@ -30,7 +35,7 @@ test.for([
   expect(challenge.toExplain).toBeUndefined();
 });
 
-test("a challenge whose parts are only drawn is left to explain, even if a part was replayed", () => {
+test("a challenge whose parts are only drawn is left to explain, even if a part was checked", () => {
   const { holdEnds } = ours("ticket-booking");
   expect(holdEnds).toMatchObject({
     state: "passed",
@@ -48,8 +53,8 @@ test("a hot key counts only for the challenge that it would break", () => {
   expect(statementOf(clicks!.tried!.at(-1)!)).toContain("same count");
 });
 
-test("a question that only asks for a guard is answered by the replay of its race", () => {
-  expect(ours("uber")["twoRiders"]!.basis).toBe("replayed");
+test("a question that only asks for a guard is answered by the check of its race", () => {
+  expect(ours("uber")["twoRiders"]!.basis).toBe("inspected");
 });
 
 test("a guarantee that is listed as not checked takes its challenge's green check", () => {
@@ -76,7 +81,7 @@ test("an assumed setting does not take the green check", () => {
   const edits: [string, string][] = [[" [ack=after]", ""]];
   const { serverDies } = ours("twitter", edits);
   expect(serverDies!.assumed).not.toEqual([]);
-  expect(serverDies!.basis).toBe("replayed");
+  expect(serverDies!.basis).toBe("inspected");
 });
 
 test("only a pass has a basis", () => {
@@ -174,7 +179,7 @@ test("a bid is refused after a close that deletes the auction", () => {
   expect(afterClose.map(({ event }) => event[0]!.rule)).toContain("replay-write-blocked");
 });
 
-test("a replayed crash does not prove that the ledger has only money that moved", () => {
+test("a safeguard against a crash does not prove that the ledger has only money that moved", () => {
   const { ledger } = ours("payments");
   expect(ledger).toMatchObject({
     state: "passed",
@@ -205,7 +210,7 @@ test("a change stream that also carries the pending payment does not prove the l
     params: { box: "Payments DB", first: "call provider", next: "write ledger" },
   });
   expect(statementOf(ledger!.tried![0]!)).not.toContain("Payment service crashes");
-  expect(testableLedger([])!.basis).toBe("replayed");
+  expect(testableLedger([])!.basis).toBe("inspected");
 });
 
 test("a fallback that starts after the latency limit takes the green check of its stall", () => {

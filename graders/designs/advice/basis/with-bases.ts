@@ -49,5 +49,5 @@ function withBasis(
       toExplain: followUpOf(calculation, challenge, reason),
     };
   if (trial === undefined) return { ...result, basis: "calculated", tried };
-  return { ...result, basis: trial.rule === "tried-replays" ? "replayed" : "inspected", tried };
+  return { ...result, basis: "inspected", tried };
 }

@@ -4,7 +4,7 @@ import type { Protection } from "../../execute/replay/weaken.ts";
 import type { Message, Messages } from "../../text/message.ts";
 import { asSentence, stepText } from "../../text/phrases.ts";
 
-/** The event in a replayed run, with the data involved for a race, or otherwise the component. */
+/** The event that a safeguard is stated for, with the data involved for a race, or otherwise the component. */
 export type TriedRun =
   | { readonly event: "race" | "sameId"; readonly data: string }
   | { readonly event: "retry" | "redelivery" | "rerun" | "crash"; readonly box: string };
@@ -41,10 +41,10 @@ const PROTECTIONS: Readonly<Record<Protection, string>> = {
 /** Messages that say how kata tested a passed challenge, or why it could not. */
 export const BASES = {
   "tried-replays": (p: { runs: readonly TriedRun[] }): Message => ({
-    what: `Replayed: ${clauses(p.runs.map(runText))}.`,
+    what: `Checked: a safeguard is stated in case ${clauses(p.runs.map(runText), ", or ")}.`,
   }),
   "tried-calculations": (p: { scenarios: readonly TriedScenario[] }): Message => ({
-    what: `Calculated: ${clauses(p.scenarios.map(scenarioText))}.`,
+    what: `Calculated: ${clauses(p.scenarios.map(scenarioText), "; ")}.`,
   }),
   "tried-inspection": (p: InspectedStep): Message => ({
     what: `Inspected: ${PROTECTIONS[p.protection]} ${p.from} → ${p.to}.`,
@@ -57,8 +57,12 @@ export const BASES = {
   "untested-guarantee": (p: { promise: string; isUntestable?: boolean }): Message => ({
     what: `kata ${p.isUntestable === true ? "cannot test in any design" : "has not tested"} whether ${p.promise}.`,
   }),
-  "untested-race": (): Message => ({ what: "kata has replayed no race for this." }),
-  "untested-crash": (): Message => ({ what: "kata has replayed no crash for this." }),
+  "untested-race": (): Message => ({
+    what: "kata has checked no safeguard against a race for this.",
+  }),
+  "untested-crash": (): Message => ({
+    what: "kata has checked no safeguard against a crash for this.",
+  }),
   "untested-order": (p: { box: string; first: string; next: string }): Message => ({
     what: `${p.box} also publishes the write from before you ${stepText(p.first)}.`,
     why: `kata has not tested that you ${stepText(p.next)} only afterward.`,
@@ -84,8 +88,8 @@ export const BASES = {
   }),
 } satisfies Messages;
 
-function clauses(texts: readonly string[]): string {
-  return [...new Set(texts)].join("; ");
+function clauses(texts: readonly string[], separator: string): string {
+  return [...new Set(texts)].join(separator);
 }
 
 function runText(run: TriedRun): string {

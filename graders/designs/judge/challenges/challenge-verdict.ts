@@ -5,7 +5,7 @@ import type { Diagnostic } from "../../text/diagnostic.ts";
 export type ChallengeState = "passed" | "failed" | "needs-answer" | "on-your-word" | "not-checked";
 
 /**
- * How a pass was established: by a replay of the steps, by a calculation, by a rule that inspects a step, only by
+ * How a pass was established: by running the statements, by a calculation, by a rule that inspects a step, only by
  * the needed parts being drawn, or by logic that kata assumed.
  */
 export type Basis = "replayed" | "calculated" | "inspected" | "drawn" | "assumed";
