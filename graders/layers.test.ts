@@ -75,8 +75,8 @@ const MAY_IMPORT = {
   "graders/designs/incidents/flow/*": "",
   "graders/designs/incidents/*": rooms("text quantity problem model calculate incidents"),
   "graders/designs/rules/*": `${rooms("text quantity problem model calculate incidents (syntax|resolve)/(api|tables|answers|phrases)")} type:graders/designs/syntax/document/parse-worksheet.ts`,
-  "graders/designs/execute/stage-script/*": rooms("quantity"),
-  "graders/designs/execute/*": `${rooms("text problem model calculate")} graders/designs/rules/steps/owners.ts`,
+  "graders/designs/execute/stage-script/*": `${rooms("quantity")} graders/designs/execute/search.ts`,
+  "graders/designs/execute/*": `${rooms("text problem model calculate")} graders/designs/rules/steps/owners.ts graders/designs/syntax/sql/print-expr.ts`,
   "graders/designs/judge/*": rooms(BELOW_JUDGE),
   "graders/designs/advice/*": rooms(`${BELOW_JUDGE} judge`),
   "graders/designs/render/*": rooms(

@@ -7,7 +7,7 @@ import { actionsOf, findsNoWork, LATER, nextPoll, repetitionOf, stopsAt } from "
 import { placeOf, type CrashModel, starts } from "./crash-model.ts";
 import type { Operation, Program } from "./programs.ts";
 import type { Action } from "./replay.ts";
-import type { Machine, Move } from "./search.ts";
+import type { Machine, Move } from "../search.ts";
 
 /** A crash of the box that runs a program, or the loss of the message that would start it. */
 export interface InjectedFault {

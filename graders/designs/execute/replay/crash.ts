@@ -6,7 +6,7 @@ import { placeOf, crashModelOf } from "./crash-model.ts";
 import type { Requirement } from "./requirements.ts";
 import type { Action, Replay, ReplayStep } from "./replay.ts";
 import type { Scenario } from "./scenario.ts";
-import type { Move } from "./search.ts";
+import type { Move } from "../search.ts";
 
 /** Maximum number of lanes plus stored values that a replay shows. */
 const MAX_COLUMNS = 4;

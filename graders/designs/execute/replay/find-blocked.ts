@@ -2,7 +2,7 @@ import type { Blueprint } from "../../calculate/blueprint.ts";
 import { type LocatedFinding, scenariosFor } from "./find-replay.ts";
 import type { Action, Replay } from "./replay.ts";
 import type { Scenario } from "./scenario.ts";
-import { type Move, shortestFailure } from "./search.ts";
+import { type Move, shortestFailure } from "../search.ts";
 
 /** A replay in which one of the design's protections stops a run that would otherwise break it. */
 export interface BlockedReplay extends Replay {

@@ -11,7 +11,7 @@ import type { Diagnostic } from "../../text/diagnostic.ts";
 import { actionAt, wordsFor } from "./actions.ts";
 import type { Action } from "./replay.ts";
 import type { Scenario } from "./scenario.ts";
-import type { Move } from "./search.ts";
+import type { Move } from "../search.ts";
 
 /** One of two parties that want to write the same row. */
 export interface Writer {

@@ -8,7 +8,7 @@ import type { Diagnostic } from "../../text/diagnostic.ts";
 import { actionAt, wordsFor } from "./actions.ts";
 import type { Action } from "./replay.ts";
 import type { Scenario } from "./scenario.ts";
-import type { Move } from "./search.ts";
+import type { Move } from "../search.ts";
 
 /** How a step's idempotency key handles a retry: it is rejected, looked up first, or let through. */
 type Deduplication = "refuses" | "looks" | "none";

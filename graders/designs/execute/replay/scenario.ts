@@ -1,5 +1,5 @@
 import type { Action, Replay } from "./replay.ts";
-import { type Machine, type Move, shortestFailure } from "./search.ts";
+import { type Machine, type Move, shortestFailure } from "../search.ts";
 
 /** The model of one race, retry or crash, which can present any of its runs. */
 export interface Scenario<State = unknown> extends Machine<State, Action[]> {
