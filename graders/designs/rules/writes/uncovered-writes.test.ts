@@ -93,6 +93,17 @@ test.for<WriteCase>([
     [],
   ],
   [
+    "a read and a write in an atomic script",
+    "online-auction",
+    [
+      [
+        `API->>Auction DB: ${BID}`,
+        "critical atomic script\nloop each seatId\nAPI->>Auction DB: read auctions\nend\nAPI->>Auction DB: write auctions + write bids\nend\n%%",
+      ],
+    ],
+    [],
+  ],
+  [
     "a read before a condition",
     "online-auction",
     [[BID, `read auctions\nAPI->>Auction DB: ${BID}`]],

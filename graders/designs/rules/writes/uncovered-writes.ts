@@ -87,7 +87,9 @@ export function separateRead(blueprint: Blueprint, route: Route, write: Step): F
     (it) =>
       stepNameOf(it) === `read ${write.name}` && it.to === write.to && it.parent === write.parent,
   );
-  if (read === undefined || isOneMessage(read, write)) return [];
+  // A read has this guard only inside an atomic script.
+  if (read === undefined || read.attributes.guard === "atomic" || isOneMessage(read, write))
+    return [];
   const params = { data: write.name, box: write.to.name };
   return [{ ...gate({ rule: "atomic-in-two-steps", params }, write), isQuestion: true }];
 }

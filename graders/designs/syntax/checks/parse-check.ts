@@ -13,7 +13,9 @@ import { parseExpression } from "../sql/parse-sql.ts";
 
 const CHECK = /^(stop|retry)(?: (if|unless) (.+))?$/i;
 const LET = /^let :?([\p{L}_][\p{L}\p{N}_]*) ?= ?(.+)$/iu;
-const AT_END = /,? (?:and|then) ((?:stop|retry) (?:if|unless) .+|go on)$/i;
+/** A test ends at a comma outside quotes and parentheses, since a phrase such as ", with a timeout of 2s" may follow. */
+const AT_END =
+  /,? (?:and|then) ((?:stop|retry) (?:if|unless) (?:'[^']*'|\((?:[^()]|\([^()]*\))*\)|[^,])+|go on(?=\.?$|,))/i;
 const MISSED =
   /^(?:(?:no|0|zero) rows?(?: (?:is |was |were )?(?:changed|updated|inserted|affected|found))?|(?:a )?duplicate(?: key)?|not found|nil|miss)$/i;
 const MATCHED =
@@ -38,10 +40,13 @@ export function parseCheck(written: string): AppCheck | undefined {
 }
 
 /** Finds the check that ends a statement's words, as in `GET hold:{seatId}, and stop unless result = :userId`. */
-export function checkAtEnd(words: string): { check: AppCheck; start: number } | undefined {
+export function checkAtEnd(
+  words: string,
+): { check: AppCheck; start: number; end: number } | undefined {
   const match = AT_END.exec(words);
   const check = parseCheck(match?.[1] ?? "");
-  return match === null || check === undefined ? undefined : { check, start: match.index };
+  if (match === null || check === undefined) return undefined;
+  return { check, start: match.index, end: match.index + match[0].length };
 }
 
 /** Reads the test of a check or a branch. Free text gives an unknown expression. */

@@ -8,12 +8,20 @@ import type { Frame } from "./read-sequence.ts";
 const BLOCK_ATTRIBUTES = new Set(["after", "except"]);
 /** Matches the label of a serializable transaction, which protects against concurrent writers as a lock does. */
 const SERIALIZABLE = /^\s*(?:transaction\W+)?serializable\b/i;
+const ATOMIC_SCRIPT = /^\s*atomic script\b/i;
+
+/** Whether a block's steps are one script, which Redis runs as one command. */
+export function isAtomicScript({ keyword, label }: Frame): boolean {
+  return keyword === "critical" && ATOMIC_SCRIPT.test(label);
+}
 
 /**
  * Returns the attributes that a block's label, such as `after 10s` or `except for
  * celebrities`, gives to the steps inside it.
  */
-export function blockAttributes({ keyword, label }: Frame): Pairs {
+export function blockAttributes(frame: Frame): Pairs {
+  const { keyword, label } = frame;
+  if (isAtomicScript(frame)) return [["guard", "atomic"]];
   if (keyword === "par" || keyword === "break") return [];
   // Text after `[]` is a comment, so drop it. The exception is `[] except for the biggest
   // accounts`, which the whiteboard itself writes.

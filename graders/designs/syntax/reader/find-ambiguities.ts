@@ -74,6 +74,7 @@ function couldMatter(
   if (verb === "call") return false;
   if (arrow === "queue" && statement.is(at, "key")) return true;
   if (STORAGE_TECHNIQUES.has(stem) || statement.is(at, "where")) return true;
+  if (isAccess(verb) && isParameter(statement, at)) return true;
   if (kind === "operator") return isAccess(verb) && depth === 0;
   if (kind !== "word") return false;
   return (
@@ -81,6 +82,12 @@ function couldMatter(
     isSecondVerb(statement, at, verb) ||
     (isAccess(verb) && isJoinedToData(statement, at))
   );
+}
+
+/** Whether a token starts a value of the request, such as `:userId`. The statement would run without it. */
+function isParameter({ tokens, text }: ParseState, at: number): boolean {
+  const start = tokens[at]?.start ?? 0;
+  return /^ :\p{L}/u.test(text.slice(start - 1, start + 2));
 }
 
 /**

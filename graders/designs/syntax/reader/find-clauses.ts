@@ -1,6 +1,7 @@
 import { isTiming } from "../phrases/timing-phrases.ts";
 import type { Clause } from "./clause.ts";
 import { phraseAt } from "./match-phrase.ts";
+import { readCheck } from "./read-check.ts";
 import { conditionAt } from "./read-conditions.ts";
 import { valuesAt } from "./read-values.ts";
 import type { ParseState } from "./parse-state.ts";
@@ -23,6 +24,7 @@ export function findClauses(
   verb: string,
   columns: readonly string[],
 ): Clause[] {
+  if (verb !== "reply") readCheck(statement, verb, columns);
   const clauses: Clause[] = [];
   for (const at of statement.openIn()) {
     if (!statement.isOpen(at) || ignoreReason(statement, at)) continue;
@@ -65,6 +67,8 @@ function isPartOfName(statement: ParseState, start: number, end: number, verb: s
   // In `GET link (cache miss)`, "cache miss" is the step's result, not a condition for running it.
   if (start > 0 && statement.is(start, "cache") && statement.is(start + 1, "miss")) return true;
   const next = statement.tokens[end];
+  // "And go on to the payment" says nothing about a conflict.
+  if (end === start + 3 && statement.is(start + 1, "go")) return next?.kind === "word";
   if (!statement.is(start, "daily hourly nightly") || next?.kind !== "word") return false;
   return !CONDITIONS.has(next.stem) && phraseAt(statement.tokens, end, verb) === undefined;
 }

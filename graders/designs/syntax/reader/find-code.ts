@@ -1,5 +1,6 @@
 import type { Statement } from "../../model/statement.ts";
 import { isPlural } from "../../text/names.ts";
+import { checkAtEnd } from "../checks/parse-check.ts";
 import { isRedisCommand, parseRedis } from "../redis/parse-redis.ts";
 import { BLOCK_COMMENT, QUOTED_TEXT, withoutBlockComments } from "../sql/comments.ts";
 import { maxSqlLength, parseSql, startsLikeSql } from "../sql/parse-sql.ts";
@@ -40,7 +41,8 @@ const MAX_STARTS = 16;
 const MAX_ENDS = 12;
 const MAX_PHRASE_CHARACTERS = 80;
 /** Matches the start of a further step after `+`, or of a remark in parentheses or after a dash. */
-const ASIDE = /^(?:\+ \p{L}|\(\p{L}[^()]*\)(?:$|,)|[→—–]|-+> |for each |per |on (?:error|fail))/u;
+const ASIDE =
+  /^(?:\+ (?!interval )\p{L}|\(\p{L}[^()]*\)(?:$|,)|[→—–]|-+> |for each |per |on (?:error|fail))/u;
 /** The words that go on with the code, although they could start a remark. */
 const SQL_KEYWORD = /^(?:and|or|where|set|from|values|in|not|is|as|on|by) /;
 const REDIS_VALUE = /^(?:(?:new|all|up|on)(?: |$)|(?:from|to|by|at) [{<$:"'])/;
@@ -116,7 +118,7 @@ export function outlineOf(text: string): string {
 
 /** Whether a text starts with a phrase, a further statement or a remark. Code that goes on, such as `AND x`, does not. */
 function startsOwnWords(text: string, ownKeywords: RegExp): boolean {
-  if (ASIDE.test(text) || startsNextCode(text)) return true;
+  if (ASIDE.test(text) || startsNextCode(text) || checkAtEnd(` ${text}`)?.start === 0) return true;
   const [first, second, third] = tokenize(text.slice(0, MAX_PHRASE_CHARACTERS));
   if (first?.kind !== "word" || /^\S*[^\w\s,]/.test(text)) return false;
   if (["and", "then"].includes(first.stem) && verbOf(second) !== undefined)
@@ -137,7 +139,8 @@ function startsNextCode(text: string): boolean {
 function takesWords(code: string, rest: string): boolean {
   const [, before = "", word = ""] = /(\S? ?\+ |[ ,])(\p{L}+)$/u.exec(code) ?? [];
   if (before.endsWith("+ ")) return word === "outbox" || (/^['?]/.test(before) && isPlural(word));
-  return word === "stop" || (word !== "" && startsPhrase(word + rest));
+  const isCheck = word === "stop" || checkAtEnd(` and ${word}${rest}`)?.start === 0;
+  return isCheck || (word !== "" && startsPhrase(word + rest));
 }
 
 function startsPhrase(text: string): boolean {

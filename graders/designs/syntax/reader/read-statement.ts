@@ -15,7 +15,7 @@ import { type ReadVerb, readVerb } from "./read-verb.ts";
 import type { Surroundings } from "./reading.ts";
 import type { WrittenStatement } from "./split-label.ts";
 import { type Span, ParseState } from "./parse-state.ts";
-import { isAccess, verbOf } from "./verb-table.ts";
+import { isAccess, PROVIDER_ACTIONS, verbOf } from "./verb-table.ts";
 
 export interface ReadStatement {
   readonly written: WrittenStatement;
@@ -101,6 +101,7 @@ function readWords(
     readVerbAttributes(statement, verb);
   }
   const role = roleOf(verb, around);
+  if (around.kind === "provider") readProviderAction(statement);
   const likely = data ?? mentionedData(statement, around)[0]?.name ?? onlyData(around)?.name ?? "";
   const clauses = findClauses(statement, role, dataNamed(around, likely)?.columns ?? []);
   data ??= readKnownData(statement, operation, around);
@@ -169,6 +170,11 @@ function readVerbAttributes(statement: ParseState, { word }: ReadVerb): void {
       end: at + 1,
     });
   else if (isCommand) statement.markAmbiguous("words", { start: word.at, end: word.at + 1 });
+}
+
+function readProviderAction(statement: ParseState): void {
+  const [first = 0] = statement.openIn();
+  if (PROVIDER_ACTIONS.some((it) => statement.is(first, it))) statement.read(first);
 }
 
 /** Marks the names of the step's own boxes as read, as in "write links to Postgres" or "API writes links". */

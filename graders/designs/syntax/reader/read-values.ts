@@ -29,8 +29,8 @@ export function valuesAt(
 }
 
 /**
- * Parses `SET a = 1, b = 2`. Without SET, only known columns count, since `score=12` may be
- * any argument. In a read, the pairs are filters instead of assignments.
+ * Parses `SET a = 1, b = 2`. Without SET, only known columns and values of the request count, since
+ * `score=12` may be any argument. In a read, the pairs are filters instead of assignments.
  */
 function assignmentsAt(
   statement: ParseState,
@@ -53,8 +53,12 @@ function assignmentsAt(
   const end = assigned.at(-1)?.end;
   if (end === undefined) return undefined;
   const isColumn = (it: Comparison): boolean =>
-    directionOf(it) !== 0 || isStatusName(it.column) || findName(columns, it.column) !== undefined;
-  const counted = hasSet ? assigned : assigned.filter(isColumn);
+    directionOf(it) !== 0 ||
+    isStatusName(it.column) ||
+    findName(columns, it.column) !== undefined ||
+    / :\p{L}/u.test(statement.sourceOf(it));
+  const continuesSet = operation === "write" && followsAssignment(statement, start);
+  const counted = hasSet || continuesSet ? assigned : assigned.filter(isColumn);
   const apply = (): void => {
     if (operation === "write")
       statement.assignments.push(...counted.map(({ column, value }) => ({ column, value })));
@@ -65,6 +69,12 @@ function assignmentsAt(
     for (const it of assigned) if (!counted.includes(it)) statement.ignore(it.start, it.end);
   };
   return { start, end, kind: hasSet || counted.length === 0 ? "phrase" : "bare-values", apply };
+}
+
+/** Whether a token directly follows `SET a = 1,`, where the SQL parser has stopped before a value in plain words. */
+function followsAssignment(statement: ParseState, at: number): boolean {
+  const before = statement.textOf({ start: 0, end: at });
+  return !statement.isOpen(at - 2) && /\bset (?!.*\bwhere\b).*=.*,$/i.test(before);
 }
 
 /** Whether a token follows an unparsed NOT in a `where` clause. A comparison there is still part of the condition. */

@@ -1,8 +1,6 @@
-import { allOf, operation } from "../../model/expressions.ts";
-import type { Expr } from "../../model/statement.ts";
 import type { Clause } from "./clause.ts";
 import type { ParseState } from "./parse-state.ts";
-import { type ComparisonList, comparisonsAt, expressionIn } from "./read-comparisons.ts";
+import { comparisonsAt } from "./read-comparisons.ts";
 
 /**
  * Parses the conditions on a step's row that start at a token. They follow `where` or, in a
@@ -21,18 +19,12 @@ export function whereAt(
   const list = statement.is(keyword, keywords)
     ? comparisonsAt(statement, keyword + 1, columns)
     : undefined;
-  if (list === undefined) return undefined;
+  if (list === undefined || statement.is(keyword - 1, "stop retry")) return undefined;
   const isClaimed = verb !== "read" && (isOnly || statement.is(keyword, "if"));
   const text = statement.sourceOf(list);
-  const apply = (): void =>
-    void statement.conditions.push({ expr: testOf(list, text), text, isClaimed });
+  // In "a, b or c", the comma may mean either "and" or "or".
+  const isUnclear = list.joints.includes(",") && list.joints.includes("or");
+  const expr = isUnclear ? ({ kind: "unknown", text } as const) : list.test;
+  const apply = (): void => void statement.conditions.push({ expr, text, isClaimed });
   return { start, end: list.end, kind: "where", apply };
-}
-
-function testOf({ comparisons, joints }: ComparisonList, text: string): Expr {
-  const tests = comparisons.map(({ test }) => test);
-  if (!joints.includes("or")) return allOf(tests);
-  if (joints.every((it) => it === "or")) return operation("or", ...tests);
-  // With both AND and OR, precedence and parentheses matter.
-  return expressionIn(text.replaceAll("||", "or").replaceAll("&&", "and"));
 }

@@ -97,6 +97,7 @@ export const SPELLINGS: Readonly<Record<string, string>> = {
     idempotent/dedupe/deduplicate/dedup on/by {column} | key=by:{column}
     and? stop/return on/after/if/at duplicate/conflict | onConflict=stop
     and? continue on/after/if duplicate/conflict | onConflict=continue
+    and/then go on | onConflict=continue
     and? go on on/after/if duplicate/conflict | onConflict=continue
     and? stop/return if/when not/0 row is? changed/updated/affected | onConflict=stop
     and? continue if/when not/0 row is? changed/updated/affected | onConflict=continue

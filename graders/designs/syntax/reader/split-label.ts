@@ -135,7 +135,10 @@ function isJoiningPlus(
 /** Whether a `+` is arithmetic inside a value, as in `total = price + tax`, `n = 1 + n` or `now() + interval '1 day'`. */
 function isSum(text: string, tokens: readonly Token[], at: number): boolean {
   const before = text.slice(0, tokens[at]?.start);
-  const isOperand = /[=<>] ?(?!true |false |null )\p{L}[\w.]*(?:\(\))? ?$/iu.test(before);
+  const isOperand =
+    /(?:[=<>] ?|\b(?:set|,) ?\w+ to |\bis (?:before|after) )(?!true |false |null )\p{L}[\w.]*(?:\(\))? ?$/iu.test(
+      before,
+    );
   const next = tokens[at + 1]?.text.toLowerCase() ?? "";
   const startsStep =
     next === "outbox" || (isStatementVerb(tokens, at + 1) && tokens[at + 2]?.kind === "word");
@@ -153,7 +156,10 @@ function verbAfterJoints(tokens: readonly Token[], start: number): number | unde
   // Skip words that only look like verbs: `record` in `SELECT id, record FROM …`, and `set` in `, set status = 'x'`.
   const [next, third] = tokens.slice(at + 1, at + 3);
   const isColumn = next === undefined || next.text === "," || next.stem === "from";
-  const isAssignment = tokens[at]?.stem === "set" && third?.kind === "operator";
+  const isAssignment =
+    tokens[at]?.stem === "set" &&
+    (third?.kind === "operator" ||
+      (third?.stem === "to" && verbOf(tokens[0])?.attributes["mode"] === "update"));
   const endsTransaction = verbOf(tokens[at])?.means === "commit";
   if (isAssignment || (isColumn && tokens[start]?.text === "," && !endsTransaction))
     return undefined;
