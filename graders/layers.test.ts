@@ -75,6 +75,7 @@ const MAY_IMPORT = {
   "graders/designs/incidents/flow/*": "",
   "graders/designs/incidents/*": rooms("text quantity problem model calculate incidents"),
   "graders/designs/rules/*": `${rooms("text quantity problem model calculate incidents (syntax|resolve)/(api|tables|answers|phrases)")} type:graders/designs/syntax/document/parse-worksheet.ts`,
+  "graders/designs/execute/redis/*": "graders/designs/execute/values/value.ts luaparse",
   "graders/designs/execute/stage-script/*": `${rooms("quantity")} graders/designs/execute/search.ts`,
   "graders/designs/execute/*": `${rooms("text problem model calculate")} graders/designs/rules/steps/owners.ts graders/designs/syntax/sql/print-expr.ts`,
   "graders/designs/judge/*": rooms(BELOW_JUDGE),

@@ -32,6 +32,7 @@ const BUNDLED = [
   "graphql",
   "handlebars",
   "jsonc-parser",
+  "luaparse",
   "marked",
   "minisearch",
   "papaparse",

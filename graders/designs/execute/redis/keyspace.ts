@@ -1,4 +1,4 @@
-import { CannotRun } from "../values/value.ts";
+import { check } from "./check.ts";
 
 export type Pair = readonly [name: string, value: string];
 
@@ -51,7 +51,7 @@ export class Keyspace {
   read<T extends Type>(key: string, type: T): Contents[T] | undefined {
     const entry = this.entry(key);
     if (entry === undefined) return undefined;
-    if (!hasType(entry, type)) throw new CannotRun("");
+    check(hasType(entry, type));
     return entry.value;
   }
 

@@ -2,6 +2,9 @@ import { CannotRun } from "../values/value.ts";
 import { DATA_COMMANDS, prepare } from "./commands/call.ts";
 import { OK, type Commands, type Result } from "./commands/command.ts";
 import { compareText, Keyspace, type Entry, type Keys } from "./keyspace.ts";
+import { runScript } from "./lua/script.ts";
+
+export { unsupportedInScript } from "./lua/script.ts";
 
 /** A command's reply. An error is thrown as `CannotRun`, since no design intends one. */
 export type Reply = string | number | null | readonly Reply[];
@@ -30,7 +33,7 @@ export interface Connection {
 }
 
 /** What a transaction can queue. There `UNWATCH` does nothing, since `EXEC` has checked the keys by then. */
-const COMMANDS: Commands = { ...DATA_COMMANDS, UNWATCH: [1, () => OK] };
+const COMMANDS: Commands = { ...DATA_COMMANDS, EVAL: [-3, runScript], UNWATCH: [1, () => OK] };
 
 /** Runs one command, such as `["SET", "hold:14C", "ana", "NX", "EX", "600"]`, `["MULTI"]` or `["EVAL", source, "1", key]`. */
 export function runCommand(
@@ -73,11 +76,6 @@ export function keysOf(
 
 export function canRunCommand(name: string): boolean {
   return name.toUpperCase() in COMMANDS || /^(WATCH|MULTI|EXEC|DISCARD)$/i.test(name);
-}
-
-/** The first part of a Lua script that kata cannot run, as code. Undefined if it can run the script. */
-export function unsupportedInScript(source: string): string | undefined {
-  return source;
 }
 
 function respond(

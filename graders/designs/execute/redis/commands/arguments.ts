@@ -1,10 +1,5 @@
-import { CannotRun } from "../../values/value.ts";
+import { check } from "../check.ts";
 import type { Pair } from "../keyspace.ts";
-
-/** Stops a command that Redis would answer with an error, or whose answer kata does not know. */
-export function check(isValid: boolean): asserts isValid {
-  if (!isValid) throw new CannotRun("");
-}
 
 /** Redis has 64 bits. kata stops at the 53 that a number holds exactly. */
 export function parseInteger(text: string | undefined): number {
@@ -17,6 +12,12 @@ export function addIntegers(a: string | undefined, b: string): number {
 }
 
 export const DECIMAL = /^[+-]?(\d+(\.\d*)?|\.\d+)(e[+-]?\d+)?$/i;
+
+/** The shortest text that reads back as the same number, as Redis prints it since 7.2. */
+export function printDouble(number: number): string {
+  check(!Number.isNaN(number));
+  return String(number).replace("Infinity", "inf");
+}
 
 export function parsePairs(args: readonly string[]): Pair[] {
   check(args.length > 0 && args.length % 2 === 0);

@@ -1,4 +1,5 @@
 import { CannotRun } from "../../values/value.ts";
+import { blame } from "../check.ts";
 import type { Keyspace } from "../keyspace.ts";
 import type { Commands, Result } from "./command.ts";
 import { HASH_COMMANDS } from "./hashes.ts";
@@ -29,13 +30,5 @@ export function prepare(
   const [arity, run] = command;
   if (arity < 0 ? words.length < -arity : words.length !== arity)
     throw new CannotRun(words.join(" "));
-  return (keyspace) => {
-    try {
-      return run(keyspace, ...args);
-    } catch (error) {
-      throw error instanceof CannotRun && error.message === ""
-        ? new CannotRun(words.join(" "))
-        : error;
-    }
-  };
+  return (keyspace) => blame(words.join(" "), () => run(keyspace, ...args));
 }

@@ -1,5 +1,6 @@
+import { check } from "../check.ts";
 import type { Keyspace } from "../keyspace.ts";
-import { check, oneOf, parseInteger, parseOptions } from "./arguments.ts";
+import { oneOf, parseInteger, parseOptions } from "./arguments.ts";
 import type { Command, Commands } from "./command.ts";
 
 /** How `SET` names the ways to give a time: in seconds or milliseconds, from now or since 1970. */

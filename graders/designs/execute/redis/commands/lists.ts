@@ -1,5 +1,6 @@
+import { check } from "../check.ts";
 import type { Keyspace } from "../keyspace.ts";
-import { check, parseInteger, range } from "./arguments.ts";
+import { parseInteger, range } from "./arguments.ts";
 import { OK, type Command, type Commands, type Result } from "./command.ts";
 
 const pop = (side: string): Command => [

@@ -1,11 +1,12 @@
+import { check } from "../check.ts";
 import { compareText, type Keyspace, type Pair } from "../keyspace.ts";
 import {
-  check,
   DECIMAL,
   oneOf,
   parseInteger,
   parseOptions,
   parsePairs,
+  printDouble,
   range,
 } from "./arguments.ts";
 import type { Command, Commands, Result } from "./command.ts";
@@ -74,11 +75,6 @@ function parseScore(text: string): number {
   return Number(text);
 }
 
-function printScore(score: number): string {
-  check(!Number.isNaN(score));
-  return String(score).replace("Infinity", "inf");
-}
-
 /** A bound that starts with `(` is left out of the range. */
 function byScore(members: readonly Pair[], min: string, max: string): Pair[] {
   const [low = 0, high = 0] = [min, max].map((bound) => parseScore(bound.replace(/^\(/, "")));
@@ -110,11 +106,11 @@ function add(keyspace: Keyspace, key: string, ...args: string[]): Result {
     if (old !== undefined && comparison === "LT" && score >= old) continue;
     if (score !== old) changes++;
     scores.set(member, score);
-    newScore = printScore(score);
+    newScore = printDouble(score);
   }
   const after = [...scores]
     .sort(([a, aScore], [b, bScore]) => aScore - bScore || compareText(a, b))
-    .map(([member, score]): Pair => [member, printScore(score)]);
+    .map(([member, score]): Pair => [member, printDouble(score)]);
   if (changes > 0) keyspace.write(key, "zset", after);
   if (options.has("INCR")) return newScore;
   return options.has("CH") ? changes : after.length - before.length;

@@ -1,5 +1,6 @@
+import { check } from "../check.ts";
 import type { Keyspace } from "../keyspace.ts";
-import { addIntegers, check, oneOf, parseInteger, parseOptions, parsePairs } from "./arguments.ts";
+import { addIntegers, oneOf, parseInteger, parseOptions, parsePairs } from "./arguments.ts";
 import { OK, type Commands, type Result } from "./command.ts";
 import { parseExpiryMs, persist, type TimeUnit } from "./keys.ts";
 
