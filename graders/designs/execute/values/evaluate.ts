@@ -6,7 +6,11 @@ export interface Scope {
   readonly nowSeconds: number;
   readonly column: (name: string, table: string | undefined) => Value;
   /** Runs a subquery, and returns its rows. */
-  readonly query?: (query: Access) => readonly (readonly Value[])[];
+  readonly query?: (query: Access, outer: Scope) => readonly (readonly Value[])[];
+  /** Runs a function that depends on more than its arguments, such as `count`. Returns undefined for any other. */
+  readonly call?: (name: string, args: readonly Expr[]) => Value | undefined;
+  /** Whether `7 / 2` is 3, as in PostgreSQL. */
+  readonly dividesIntegers?: boolean;
   /** Whether this is a check in the application, where NULL equals NULL and differs from every other value. */
   readonly isApplicationCode?: boolean;
 }
@@ -71,6 +75,8 @@ export function evaluate(expr: Expr, scope: Scope): Value {
     case "query":
       return rowsOf(expr.query, scope)[0]?.[0] ?? null;
     case "call": {
+      const own = scope.call?.(expr.name, expr.args);
+      if (own !== undefined) return own;
       const call = Object.hasOwn(FUNCTIONS, expr.name) ? FUNCTIONS[expr.name] : undefined;
       if (call === undefined) throw new CannotRun(`${expr.name}()`);
       return call(expr.args.map((it) => evaluate(it, scope)));
@@ -82,6 +88,14 @@ export function evaluate(expr: Expr, scope: Scope): Value {
     case "unknown":
       throw new CannotRun(expr.text || "...");
   }
+}
+
+/** What `evaluate` cannot run in an expression itself, as code. It does not look at the operands. */
+export function unsupportedPartOf(expr: Expr): string | undefined {
+  if (expr.kind === "unknown") return expr.text || "...";
+  return expr.kind === "call" && !Object.hasOwn(FUNCTIONS, expr.name)
+    ? `${expr.name}()`
+    : undefined;
 }
 
 /** A value as a condition. Null is unknown. */
@@ -153,7 +167,7 @@ function itemsOf(item: Expr, scope: Scope): Value[] {
 
 function rowsOf(query: Access, scope: Scope): readonly (readonly Value[])[] {
   if (scope.query === undefined) throw new CannotRun("(SELECT …)");
-  return scope.query(query);
+  return scope.query(query, scope);
 }
 
 function any(truths: readonly (boolean | null)[]): boolean | null {
@@ -164,7 +178,7 @@ function not(truth: boolean | null): boolean | null {
   return truth === null ? null : !truth;
 }
 
-function numberOf(value: Value): number {
+export function numberOf(value: Value): number {
   const number = Number(value);
   if (Number.isNaN(number) || value === "") throw new CannotRun(`'${value}' as a number`);
   return number;

@@ -1,0 +1,109 @@
+import { innerStatementsOf } from "../../model/expressions.ts";
+import type { StoreError } from "../../model/run.ts";
+import type { Access } from "../../model/statement.ts";
+import { CannotRun } from "../values/value.ts";
+import { Blocked, Rejected, type Context, type Examined } from "./context.ts";
+import { rowOf } from "./find-rows.ts";
+import { runAccess } from "./run-access.ts";
+import type { Client, Outcome, Schema } from "./schema.ts";
+import type { State } from "./state.ts";
+import {
+  allRowsOf,
+  deadlockOf,
+  endTransaction,
+  finishStatement,
+  startTransaction,
+  takeSnapshot,
+  undoStatement,
+} from "./transactions.ts";
+
+/** Runs a read or a write until it ends or must wait. One that has waited starts over, with its snapshot and locks. */
+export function runStatement(
+  schema: Schema,
+  state: State,
+  access: Access,
+  client: Client,
+): Outcome {
+  const context = contextOf(schema, state, client);
+  const { session, transaction, isMysql } = context;
+  if (transaction.status === "aborted") return { kind: "error", error: "aborted" };
+  if (isMysql && transaction.isVictim) return fail(context, "deadlock");
+  const reads = access.effect === "read" || innerStatementsOf(access).length > 0;
+  if (schema.product === "other-sql" && transaction.status === "open" && reads)
+    throw new CannotRun("BEGIN … SELECT");
+  undoStatement(state, session);
+  if (!isMysql) takeSnapshot(context);
+  try {
+    const examined: Examined = new Map();
+    const { columns, rows } = runAccess(context, access, examined);
+    finishStatement(context);
+    if (transaction.status === "single") endTransaction(state, session, true);
+    const names = columns.map((it, at) => (columns.indexOf(it) === at ? it : `${it} ${at + 1}`));
+    return {
+      kind: "done",
+      count: rows.length,
+      rows: names.length > 0 ? rows.map((it) => rowOf(names, it)) : [],
+      examined: [...examined.values()],
+    };
+  } catch (error) {
+    if (error instanceof Rejected) return fail(context, error.error);
+    if (!(error instanceof Blocked)) throw error;
+    return wait(context, error.sessions) ?? runStatement(schema, state, access, client);
+  }
+}
+
+export function contextOf(schema: Schema, state: State, client: Client): Context {
+  const { session, nowSeconds } = client;
+  const current = state.transactions[session];
+  const transaction =
+    current && current.status !== "next"
+      ? current
+      : startTransaction(schema, state, client, "single");
+  const earlier = transaction.progress ?? { nowSeconds, generated: [], passed: [] };
+  return {
+    schema,
+    state,
+    session,
+    transaction,
+    progress: { ...earlier, generated: [...earlier.generated], passed: [...earlier.passed] },
+    isMysql: schema.product === "mysql",
+    unused: [...earlier.generated],
+    named: new Map(),
+  };
+}
+
+/** Returns undefined if the wait would be a deadlock, and another transaction is rolled back to end it. */
+function wait(context: Context, sessions: readonly string[]): Outcome | undefined {
+  const { state, session, transaction, progress, isMysql } = context;
+  transaction.waitsFor = sessions;
+  transaction.progress = progress;
+  const cycle = deadlockOf(state, session);
+  if (cycle.length === 0) return { kind: "waits", forSession: sessions[0] ?? "" };
+  // MySQL rolls back the transaction that has done least.
+  const writesOf = (name: string): number =>
+    allRowsOf(state)
+      .filter((it) => it.owner === name)
+      .flatMap(({ written = [], draft, enteredKeys }) =>
+        draft === undefined || enteredKeys === 0 ? written : [...written, draft],
+      ).length;
+  const [victim = session] = isMysql ? cycle.sort((a, b) => writesOf(a) - writesOf(b)) : [];
+  if (victim === session) return fail(context, "deadlock");
+  endTransaction(state, victim, false);
+  state.transactions[victim] = { isolation: "repeatable read", status: "single", isVictim: true };
+  return undefined;
+}
+
+/** An error takes back the statement in MySQL, and the whole transaction in PostgreSQL, which then refuses all else. */
+function fail(context: Context, error: StoreError): Outcome {
+  const { state, session, transaction, isMysql } = context;
+  const isOpen = transaction.status === "open";
+  if (isMysql && isOpen && error !== "deadlock") {
+    undoStatement(state, session);
+    finishStatement(context);
+  } else {
+    endTransaction(state, session, false);
+    if (isOpen && !isMysql)
+      state.transactions[session] = { isolation: "read committed", status: "aborted" };
+  }
+  return { kind: "error", error };
+}
