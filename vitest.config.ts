@@ -41,6 +41,7 @@ const SLOW = [
     .filter((file) => file.endsWith(".test.ts") && !FAST_E2E.includes(file))
     .map((file) => `${E2E}/${file}`),
   "graders/designs/{incidents/flow,execute/replay}/cross-check.test.ts",
+  "graders/designs/execute/redis/real-redis.test.ts",
   "graders/harness/{sim/planted-bugs,system/system-checks}.test.ts",
   "graders/katas/grading/{grade/hostile-python,grade/printing,local/plain-vitest,python-wording/exceptions}.test.ts",
   "graders/katas/grading/run/{compile-spec,static/honest}.test.ts",
