@@ -1,3 +1,4 @@
+import { explore, type Machine } from "../search.ts";
 import { ScriptError, type StageScript } from "./stage-script.ts";
 import { harmIn, type ScriptState, stateAfter, type Turn, turnsFrom } from "./take-turn.ts";
 
@@ -14,40 +15,27 @@ const MAX_STATES = 5_000;
 
 /** Explores all interleavings. Also throws a ScriptError if a script is safe but has an unreachable step. */
 export function runEveryOrder(script: StageScript): Orders {
-  const known = new Map<string, Orders>();
   const untaken = new Set(script.actors.flatMap(({ steps }) => steps.map(({ source }) => source)));
-  const explore = (state: ScriptState): Orders => {
-    if (harmIn(script, state) !== undefined) return { count: 1, harmChance: 1, failure: [] };
-    const turns = turnsFrom(script, state);
-    if (turns.length === 0) return { count: 1, harmChance: 0, failure: undefined };
-    let [count, chances] = [0, 0];
-    let failure: Orders["failure"];
-    for (const turn of turns) {
-      untaken.delete(turn.step.source);
-      const rest = ordersFrom(turn.state);
-      count += rest.count;
-      chances += rest.harmChance;
-      if (rest.failure !== undefined && rest.failure.length + 1 < (failure?.length ?? Infinity))
-        failure = [turn, ...rest.failure];
-    }
-    return { count, harmChance: chances / turns.length, failure };
+  const machine: Machine<ScriptState, Turn> = {
+    start: stateAfter(script, []),
+    movesFrom(state) {
+      const turns = turnsFrom(script, state);
+      for (const { step } of turns) untaken.delete(step.source);
+      return turns.map((turn) => ({ event: turn, state: turn.state }));
+    },
+    hasFailed: (state) => harmIn(script, state) !== undefined,
   };
-  const ordersFrom = (state: ScriptState): Orders => {
-    if (known.size > MAX_STATES)
-      throw new ScriptError("This script has too many orders to run. Join some of its steps.");
-    const key = JSON.stringify(state);
-    const orders = known.get(key) ?? explore(state);
-    known.set(key, orders);
-    return orders;
-  };
-
-  const orders = ordersFrom(stateAfter(script, []));
+  const runs = explore(machine, MAX_STATES);
+  if (!runs.isComplete)
+    throw new ScriptError("This script has too many orders to run. Join some of its steps.");
+  const [shortest] = runs.failures();
+  const failure = shortest?.map(({ event }) => event);
   const [idle] = untaken;
-  if (orders.failure?.length === 0)
+  if (failure?.length === 0)
     throw new ScriptError('A line "never:" is true before the first step.');
-  if (orders.failure === undefined && idle !== undefined)
+  if (failure === undefined && idle !== undefined)
     throw new ScriptError(`No order reaches this step, so the script proves nothing: ${idle}`);
-  return orders;
+  return { count: runs.count, harmChance: runs.failureChance, failure };
 }
 
 /** A complete run of a fixed script, in an order as close as possible to the original script's failing order. */
