@@ -53,6 +53,11 @@ function withoutElapsedTime(reply: unknown): unknown {
   return typeof reply === "number" && reply > 1e5 ? Number(reply.toPrecision(3)) : reply;
 }
 
+/** Lua 5.1 keeps one constant for 0 and -0, so the sign depends on which comes first in a script. */
+function withUnsignedZeros(reply: unknown): string {
+  return String(reply).replaceAll("-0", "0");
+}
+
 async function expectSameKeys(redis: Redis): Promise<void> {
   for (const key of REDIS_KEYS) {
     const type = await clients.ana.type(key);
@@ -101,7 +106,7 @@ describe.skipIf(urls === undefined)("kata and a real Redis agree", () => {
         if (ours.reply === ERROR && real !== ERROR && mayRefuse) return;
         expect(withoutElapsedTime(ours.reply), name).toEqual(withoutElapsedTime(real));
         // Redis keeps what a script or a transaction did before its error. kata ends the run.
-        if (real === ERROR && (queued || name === "EVAL")) return;
+        if (real === ERROR && (queued || name === "EVAL" || name === "EXEC")) return;
         if (real !== ERROR && real !== "QUEUED")
           compared.add(name === "EXEC" && real === null ? "aborted EXEC" : name);
         redis = ours.redis;
@@ -115,14 +120,14 @@ describe.skipIf(urls === undefined)("kata and a real Redis agree", () => {
   });
 
   test("on the value of a Lua expression", async () => {
-    const property = fc.asyncProperty(LUA_EXPRESSIONS, async (expression) => {
-      const source = `local x = ${expression} return {type(x), tostring(x)}`;
+    await endTransactions();
+    for (const expression of fc.sample(LUA_EXPRESSIONS, SEARCH)) {
+      const source = `local x = ${expression} return type(x) .. ' ' .. tostring(x)`;
       const sent = { session: "ana", words: ["EVAL", source, "1", "a", "5", "ana"] } as const;
       const [real, { reply }] = [await sendToReal(sent), sendToOurs(EMPTY_REDIS, sent)];
-      // A division by zero gives what each C library prints differently.
-      if (reply !== ERROR || !/[/%]/.test(expression)) expect(reply).toEqual(real);
-    });
-    await endTransactions();
-    await fc.assert(property, SEARCH);
+      // kata does not print the result of a division by zero, which differs between C libraries.
+      if (reply === ERROR && /[/%]/.test(expression)) continue;
+      expect(withUnsignedZeros(reply), expression).toBe(withUnsignedZeros(real));
+    }
   });
 });
