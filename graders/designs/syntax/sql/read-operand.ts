@@ -162,6 +162,8 @@ function readCall(reader: Operands, name: string): Expr | undefined {
       return cast(value, readType(sql));
     });
   }
+  const time = sql.attempt(() => readTimeCall(reader, name));
+  if (time) return time;
   // Only MySQL has `IF`, so `"x"` in it is a string.
   const readArgument = () => (name === "if" || name === "ifnull" ? reader.value() : reader.expr());
   const args = sql.take("( )", "( * )") ? [] : reader.values(readArgument);
@@ -179,6 +181,18 @@ function readCall(reader: Operands, name: string): Expr | undefined {
   }
   // The first argument of these is a unit, which would be read as a column.
   return /^(?:timestampdiff|dateadd)$/.test(name) ? undefined : { kind: "call", name, args };
+}
+
+/** Reads the arguments of `extract(epoch from …)` or `make_interval(mins => …)`, which are no plain values. */
+function readTimeCall(reader: Operands, name: string): Expr | undefined {
+  const { sql } = reader;
+  if (name !== "extract" && name !== "make_interval") return undefined;
+  return sql.inParentheses(() => {
+    if (sql.take("epoch from")) return cast(reader.expr(), "numeric");
+    const unitSeconds = secondsInUnit(sql.next().keyword) ?? sql.fail();
+    sql.expect("=>");
+    return intervalOf(reader.expr(), unitSeconds);
+  });
 }
 
 /** Moves past `OVER (…)` and the like, and returns whether the call has any. */
