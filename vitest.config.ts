@@ -40,7 +40,7 @@ const SLOW = [
   ...readdirSync(new URL(E2E, import.meta.url))
     .filter((file) => file.endsWith(".test.ts") && !FAST_E2E.includes(file))
     .map((file) => `${E2E}/${file}`),
-  "graders/designs/{incidents/flow,execute/replay}/cross-check.test.ts",
+  "graders/designs/{incidents/flow,execute/replay,execute/tables}/cross-check.test.ts",
   "graders/designs/execute/redis/real-redis.test.ts",
   "graders/harness/{sim/planted-bugs,system/system-checks}.test.ts",
   "graders/katas/grading/{grade/hostile-python,grade/printing,local/plain-vitest,python-wording/exceptions}.test.ts",

@@ -1,5 +1,6 @@
 import type { Access, Expr } from "../../model/statement.ts";
-import { evaluate, numberOf, type Scope } from "../values/evaluate.ts";
+import { evaluate, type Scope } from "../values/evaluate.ts";
+import { numberOf } from "../values/functions.ts";
 import type { Value } from "../values/value.ts";
 import { isTrue, scopeWith, type Context, type Examined, type Relation } from "./context.ts";
 import { findRows, type Match } from "./find-rows.ts";

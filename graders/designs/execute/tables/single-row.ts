@@ -1,6 +1,7 @@
 import { conjunctsOf } from "../../model/expressions.ts";
 import type { Access, Expr } from "../../model/statement.ts";
-import { evaluate, numberOf } from "../values/evaluate.ts";
+import { evaluate } from "../values/evaluate.ts";
+import { numberOf } from "../values/functions.ts";
 import { isTrue, scopeWith, storedRowsOf } from "./context.ts";
 import { rowOf, type Match } from "./find-rows.ts";
 import { pinnedBy } from "./pinned.ts";

@@ -1,12 +1,18 @@
+import { nodesOf } from "../../model/expressions.ts";
 import type { Access, Expr, Operator } from "../../model/statement.ts";
+import { CALCULATIONS, compare, convert, DECIMAL_TYPE, FUNCTIONS, truthOf } from "./functions.ts";
 import { CannotRun, type Value } from "./value.ts";
+
+export { compare, truthOf };
+
+type Tuple = readonly Value[];
 
 /** What an expression can refer to. */
 export interface Scope {
   readonly nowSeconds: number;
   readonly column: (name: string, table: string | undefined) => Value;
   /** Runs a subquery, and returns its rows. */
-  readonly query?: (query: Access, outer: Scope) => readonly (readonly Value[])[];
+  readonly query?: (query: Access, outer: Scope) => readonly Tuple[];
   /** Runs a function that depends on more than its arguments, such as `count`. Returns undefined for any other. */
   readonly call?: (name: string, args: readonly Expr[]) => Value | undefined;
   /** Whether `7 / 2` is 3, as in PostgreSQL. */
@@ -14,41 +20,6 @@ export interface Scope {
   /** Whether this is a check in the application, where NULL equals NULL and differs from every other value. */
   readonly isApplicationCode?: boolean;
 }
-
-type Call = (args: readonly Value[]) => Value;
-
-const strict =
-  (compute: (...args: number[]) => number): Call =>
-  (args) =>
-    args.includes(null) ? null : compute(...args.map(numberOf));
-const extreme =
-  (sign: number): Call =>
-  (args) =>
-    args.filter((it) => it !== null).toSorted((a, b) => sign * compare(a, b))[0] ?? null;
-const firstKnown: Call = (args) => args.find((it) => it !== null) ?? null;
-const add = strict((a, b) => a + b);
-const subtract = strict((a, b) => a - b);
-
-const FUNCTIONS: Readonly<Record<string, Call>> = {
-  coalesce: firstKnown,
-  ifnull: firstKnown,
-  least: extreme(1),
-  greatest: extreme(-1),
-  abs: strict(Math.abs),
-  floor: strict(Math.floor),
-  ceil: strict(Math.ceil),
-  date_add: add,
-  date_sub: subtract,
-};
-
-const ARITHMETIC: Partial<Record<Operator, Call>> = {
-  "+": add,
-  "-": subtract,
-  "*": strict((a, b) => a * b),
-  "/": strict((a, b) => a / b),
-  "%": strict((a, b) => a % b),
-  "||": (args) => (args.includes(null) ? null : args.join("")),
-};
 
 const ORDERS: Partial<Record<Operator, (order: number) => boolean>> = {
   "=": (order) => order === 0,
@@ -71,15 +42,21 @@ export function evaluate(expr: Expr, scope: Scope): Value {
     case "interval":
       return expr.seconds;
     case "cast":
-      return evaluate(expr.value, scope);
-    case "query":
-      return rowsOf(expr.query, scope)[0]?.[0] ?? null;
+      return convert(evaluate(expr.value, scope), expr.type);
+    case "query": {
+      const [first, second] = rowsOf(expr.query, scope);
+      if (second) throw new CannotRun("(SELECT …) with several rows");
+      return first?.[0] ?? null;
+    }
     case "call": {
       const own = scope.call?.(expr.name, expr.args);
       if (own !== undefined) return own;
-      const call = Object.hasOwn(FUNCTIONS, expr.name) ? FUNCTIONS[expr.name] : undefined;
+      const call = FUNCTIONS.get(expr.name);
       if (call === undefined) throw new CannotRun(`${expr.name}()`);
-      return call(expr.args.map((it) => evaluate(it, scope)));
+      // Only `UNIX_TIMESTAMP()` can go without arguments.
+      return call(
+        expr.args.length > 0 ? expr.args.map((it) => evaluate(it, scope)) : [scope.nowSeconds],
+      );
     }
     case "op":
       return evaluateOperation(expr.op, expr.args, scope);
@@ -93,55 +70,84 @@ export function evaluate(expr: Expr, scope: Scope): Value {
 /** What `evaluate` cannot run in an expression itself, as code. It does not look at the operands. */
 export function unsupportedPartOf(expr: Expr): string | undefined {
   if (expr.kind === "unknown") return expr.text || "...";
-  return expr.kind === "call" && !Object.hasOwn(FUNCTIONS, expr.name)
-    ? `${expr.name}()`
-    : undefined;
-}
-
-/** A value as a condition. Null is unknown. */
-export function truthOf(value: Value): boolean | null {
-  return value === null ? null : value !== false && value !== 0 && value !== "0";
-}
-
-/** Orders two values that are not NULL. A text that is compared with a number is read as one, as Redis stores it. */
-export function compare(a: Value, b: Value): number {
-  if (typeof a !== "string" || typeof b !== "string") return numberOf(a) - numberOf(b);
-  return a < b ? -1 : Number(a > b);
+  return expr.kind === "call" && !FUNCTIONS.has(expr.name) ? `${expr.name}()` : undefined;
 }
 
 function evaluateOperation(op: Operator, args: readonly Expr[], scope: Scope): Value {
   const [first] = args;
   if (op === "exists" && first?.kind === "query") return rowsOf(first.query, scope).length > 0;
   if (op === "case") return evaluateCase(args, scope);
-  const values = args.flatMap((it, at) =>
-    op === "in" && at > 0 ? itemsOf(it, scope) : [evaluate(it, scope)],
-  );
+  if (op === "and" || op === "or") return evaluateLogic(op === "or", args, scope);
+  if (first && (op === "in" || op in ORDERS)) {
+    const own = tupleOf(first, scope);
+    const others = args
+      .slice(1)
+      .flatMap((it) => (op === "in" ? itemsOf(it, own.length, scope) : [tupleOf(it, scope)]));
+    return any(others.map((it) => comparedTuples(op === "in" ? "=" : op, own, it, scope)));
+  }
+  const values = args.map((it) => evaluate(it, scope));
   const [a = null, b = null, c = null] = values;
   const test = (by: Operator, other: Value): boolean | null => compared(by, a, other, scope);
   switch (op) {
-    case "and":
-      return not(any(values.map((it) => not(truthOf(it)))));
-    case "or":
-      return any(values.map(truthOf));
     case "not":
       return not(truthOf(a));
     case "is null":
       return a === null;
     case "is distinct from":
       return a === null || b === null ? a !== b : compare(a, b) !== 0;
-    case "in":
-      return any(values.slice(1).map((it) => test("=", it)));
     case "between":
       return not(any([not(test(">=", b)), not(test("<=", c))]));
     default:
-      return op in ORDERS ? test(op, b) : calculate(op, values);
+      return calculate(op, args, values, scope);
   }
 }
 
-function calculate(op: Operator, values: readonly Value[]): Value {
-  const call = ARITHMETIC[op];
+/** Stops at the operand that decides, so that `n != 0 AND total / n > 1` divides by no zero. */
+function evaluateLogic(deciding: boolean, args: readonly Expr[], scope: Scope): boolean | null {
+  let result: boolean | null = !deciding;
+  for (const arg of args) {
+    const truth = truthOf(evaluate(arg, scope));
+    if (truth === deciding) return truth;
+    if (truth === null) result = null;
+  }
+  return result;
+}
+
+function calculate(op: Operator, args: readonly Expr[], values: Value[], scope: Scope): Value {
+  const call = CALCULATIONS[op];
   if (call === undefined) throw new CannotRun(op.toUpperCase());
-  return call(values);
+  const has = (test: (node: Expr) => boolean): boolean => args.flatMap(nodesOf).some(test);
+  const isTimed = (): boolean => has((it) => it.kind === "interval" || it.kind === "now");
+  // Arithmetic on dates counts days, but kata keeps them as seconds.
+  const isDate = (it: Expr, at: number): boolean =>
+    it.kind === "cast" ? it.type === "date" : /^\d{4}-\d\d-\d\d$/.test(String(values[at]));
+  if ((op === "+" || op === "-") && args.some(isDate) && !has((it) => it.kind === "interval"))
+    throw new CannotRun(`date ${op} days`);
+  const result = call(values);
+  if (op !== "/" || !scope.dividesIntegers || !values.every(Number.isInteger)) return result;
+  const isDecimal = (it: Expr): boolean => it.kind === "cast" && DECIMAL_TYPE.test(it.type);
+  if (Number.isInteger(result) || isTimed() || has(isDecimal)) return result;
+  // `sold * 1.0 / total` parses like `sold * 1 / total`.
+  const mayBeDecimal = (it: Expr): boolean =>
+    it.kind === "op" && it.op === "*" && it.args.some(({ kind }) => kind === "const");
+  if (has(mayBeDecimal)) throw new CannotRun("/ without a cast");
+  return Math.trunc(Number(result)) + 0;
+}
+
+/** Compares `(a, b)` with `(c, d)`. For an order, the first pair that is not equal decides. */
+function comparedTuples(op: Operator, a: Tuple, b: Tuple, scope: Scope): boolean | null {
+  if (a.length !== b.length) throw new CannotRun(`(…) ${op} (…)`);
+  const test = (by: Operator, at: number): boolean | null =>
+    compared(by, a[at] ?? null, b[at] ?? null, scope);
+  const differences = a.map((_, at) => test("!=", at));
+  if (op === "=" || op === "!=") return op === "=" ? not(any(differences)) : any(differences);
+  return test(
+    op,
+    Math.max(
+      0,
+      differences.findIndex((it) => it !== false),
+    ),
+  );
 }
 
 function compared(op: Operator, a: Value, b: Value, scope: Scope): boolean | null {
@@ -157,15 +163,22 @@ function evaluateCase([condition, result, ...rest]: readonly Expr[], scope: Scop
   return truthOf(value) === true ? evaluate(result, scope) : evaluateCase(rest, scope);
 }
 
-/** The values that an item of `IN (…)` stands for. */
-function itemsOf(item: Expr, scope: Scope): Value[] {
-  if (item.kind === "cast") return itemsOf(item.value, scope);
-  if (item.kind === "query") return rowsOf(item.query, scope).map(([value = null]) => value);
-  if (item.kind === "op" && item.op === "row") return item.args.flatMap((it) => itemsOf(it, scope));
-  return [evaluate(item, scope)];
+function tupleOf(expr: Expr, scope: Scope): Tuple {
+  return (expr.kind === "op" && expr.op === "row" ? expr.args : [expr]).map((it) =>
+    evaluate(it, scope),
+  );
 }
 
-function rowsOf(query: Access, scope: Scope): readonly (readonly Value[])[] {
+/** What an item of `IN (…)` stands for. A row is a list of items, unless the tested value is a row too. */
+function itemsOf(item: Expr, width: number, scope: Scope): readonly Tuple[] {
+  if (item.kind === "cast" && item.type.endsWith("]")) return itemsOf(item.value, width, scope);
+  if (item.kind === "query") return rowsOf(item.query, scope);
+  return width === 1 && item.kind === "op" && item.op === "row"
+    ? item.args.flatMap((it) => itemsOf(it, width, scope))
+    : [tupleOf(item, scope)];
+}
+
+function rowsOf(query: Access, scope: Scope): readonly Tuple[] {
   if (scope.query === undefined) throw new CannotRun("(SELECT …)");
   return scope.query(query, scope);
 }
@@ -176,10 +189,4 @@ function any(truths: readonly (boolean | null)[]): boolean | null {
 
 function not(truth: boolean | null): boolean | null {
   return truth === null ? null : !truth;
-}
-
-export function numberOf(value: Value): number {
-  const number = Number(value);
-  if (Number.isNaN(number) || value === "") throw new CannotRun(`'${value}' as a number`);
-  return number;
 }

@@ -25,6 +25,7 @@ export function printValue(value: Value): string {
 
 /** Prints a time, with its date only if that is not the first day of the run. */
 export function printTime(seconds: number): string {
+  // oxlint-disable-next-line no-restricted-globals -- prints a given time, not the clock
   const [day, time] = new Date(seconds * 1000).toISOString().slice(0, 19).split("T");
   return day === "2030-01-01" ? `${time}` : `${day} ${time}`;
 }
