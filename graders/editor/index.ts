@@ -64,7 +64,6 @@ export {
   setClause,
   setOperation,
   setStepNote,
-  setValues,
   splitPart,
 } from "./build/change-step.ts";
 export {
@@ -76,7 +75,37 @@ export {
   optionsOf,
 } from "./build/clause-options.ts";
 export { type Clause, CLAUSES } from "./build/clause-table.ts";
-export { columnChoices, readColumnValue } from "./build/column-choices.ts";
+export { setCheck, setCommand, setProviderAction, setValues } from "./build/change-statement.ts";
+export {
+  argumentChoices,
+  firstKey,
+  printSet,
+  readSet,
+  REDIS_COMMANDS,
+  SET_CONDITIONS,
+  toggledKey,
+} from "./build/redis-choices.ts";
+export { isExecuted, rowKeyAt } from "./build/request-values.ts";
+export { ACTION_MEANINGS, CHECK_ACTIONS } from "./build/statement-slots.ts";
+export {
+  columnChoices,
+  OPERATORS,
+  pickedComparison,
+  type TestClause,
+  typedComparison,
+  type ValueChoice,
+  valueChoices,
+} from "./build/value-choices.ts";
+export {
+  type Comparison,
+  comparisonsIn,
+  printTests,
+  type Test,
+  withTest,
+} from "../designs/syntax/writer/written-tests.ts";
+export { isAtomicScript } from "../designs/syntax/drawing/block-attributes.ts";
+export { checksBelow } from "./edit/step-checks.ts";
+export { canJoinScript, joinScript, splitScript } from "./trace/atomic-script.ts";
 export { type BoxSetting, type PartDifference, partDifferences } from "./build/part-differences.ts";
 export {
   type Action,

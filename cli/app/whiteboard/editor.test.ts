@@ -22,7 +22,7 @@ test("picks and the line are one step, and each updates the other", () => {
   enter("Column and value", "owner = :user");
   click(/^If no row changed/, /^stop if no row changed/);
   expect(line()).toBe(
-    "update urls set status = 'busy' where owner = ?, and stop if no row changed",
+    "update urls set status = 'busy' where owner = :user, and stop if no row changed",
   );
   expect(saved()).toContain(`Client->>API: call // shorten\n  API->>DB: ${line()}\n`);
   expect(saved()).toContain("urls(code pk, status, owner)");
@@ -70,13 +70,13 @@ test("a box that is typed after the line moves the step there", () => {
   expect(saved()).toContain("API->>Cache: insert urls in Cache\n");
 });
 
-test("a comparison other than an equality is refused, and says what to do", () => {
+test("a typed comparison is stored, and two at once are refused", () => {
   const saved = openEditor();
   click("read urls in DB", "Add a condition");
-  const before = saved();
+  enter("Column and value", "a = 1 or b = 2");
+  expect(screen.getByRole("alert").textContent).toContain("Type one value");
   enter("Column and value", "expires_at < now");
-  expect(screen.getByRole("alert").textContent).toContain("type the whole step below");
-  expect(saved()).toBe(before);
+  expect(saved()).toContain("API->>DB: read urls where expires_at < now\n");
 });
 
 test("typing filters the clauses by name, in the order of the whole list", () => {

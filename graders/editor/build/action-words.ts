@@ -1,6 +1,6 @@
 import { attributeOf } from "../../designs/problem/further-attributes.ts";
 import { asSentence } from "../../designs/text/phrases.ts";
-import { takeValues } from "../../designs/syntax/writer/print-step.ts";
+import { takeValues } from "../../designs/syntax/writer/print-values.ts";
 import { unescaped } from "../../designs/syntax/reader/unescaped.ts";
 import { type Clause, CLAUSES } from "./clause-table.ts";
 import type { Action, StepDifference } from "./step-differences.ts";
@@ -65,11 +65,13 @@ export function withDetails(phrases: readonly string[], details: readonly Detail
 export function detailsOf({ own, isJoined, place }: Action): Detail[] {
   if (own === undefined) return [];
   const details: Detail[] = [];
-  for (const attribute of ["set", "where"]) {
-    const stated = new Map([...own.part.attributes].filter(([name]) => name === attribute));
-    for (const text of takeValues(own.part.verb, stated, "clause"))
-      details.push({ clause: { name: attribute, attribute }, text });
+  const { verb, attributes, statement, check } = own.part;
+  for (const text of takeValues(verb, new Map(attributes), "clause", statement)) {
+    const attribute = text.startsWith("set") ? "set" : "where";
+    details.push({ clause: { name: attribute, attribute }, text });
   }
+  if (check !== undefined)
+    details.push({ clause: { name: "Check", attribute: "check" }, text: check });
   for (const { clause, text } of own.clauses) {
     // Skip an answer to a question that the design problem does not ask anymore, since it has no display text.
     const { task } = place.subject;

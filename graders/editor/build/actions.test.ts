@@ -10,10 +10,10 @@ import {
   moveToCaller,
   setOperation,
   setStepNote,
-  setValues,
   splitPart,
 } from "./change-step.ts";
-import { columnChoices, readColumnValue } from "./column-choices.ts";
+import { setValues } from "./change-statement.ts";
+import { typedComparison, valueChoices } from "./value-choices.ts";
 import { stored } from "./fixtures/pick-steps.ts";
 import { linesIn, placeAt, sheetWith } from "./fixtures/sample-place.ts";
 import { sentenceOf } from "./sentence.ts";
@@ -66,24 +66,24 @@ test("a note is never read as a clause", () => {
 });
 
 test("a value adds its column, and is offered from then on", () => {
-  const text = stored(setValues(lastOf(WRITE), "set", [readColumnValue("sent = false")!]));
+  const place = lastOf(WRITE);
+  const text = stored(setValues(place, "set", [typedComparison(place, "set", "sent = false")!]));
   expect(stepsOf(text)).toEqual([`${WRITE} set sent = false`]);
-  expect(columnChoices(text, "tweets").get("sent")).toEqual(["false"]);
+  expect(valueChoices(placeAt(text, -1), "where", "sent")[0]).toEqual({ text: "false" });
 });
 
 test.for([
-  ["status = 'busy'", "busy"],
-  ["sent is false", "false"],
-  ["at = now()", "?"],
-  ["version = version + 1", "?"],
-  ["seats = seats-1", "?"],
-  ["age > 3", undefined],
-  ["age >= 3", undefined],
-  ["status != busy", undefined],
-  ["owner is not null", undefined],
-  ["a = 1 and b = 2", undefined],
-] as const)("%s has the value %s", ([typed, value]) => {
-  expect(readColumnValue(typed)?.value).toBe(value);
+  ["set", "status = busy", "status = 'busy'"],
+  ["set", "sent is false", "sent = false"],
+  ["set", "version = version + 1", "version = version + 1"],
+  ["set", "age > 3", undefined],
+  ["where", "age >= 3", "age >= 3"],
+  ["where", "owner != null", "owner is not null"],
+  ["where", "id = (:ids)", "id in (:ids)"],
+  ["where", "a = 1 and b = 2", undefined],
+  ["where", "a = 1 +", undefined],
+] as const)("typed into %s, %s is %s", ([clause, typed, text]) => {
+  expect(typedComparison(lastOf(WRITE), clause, typed)?.text).toBe(text);
 });
 
 test.for([

@@ -1,13 +1,10 @@
-import { type ColumnValue, storeColumnValues } from "../../designs/problem/column-values.ts";
-import { findName } from "../../designs/text/names.ts";
 import { withoutComment } from "../../designs/syntax/writer/edit-statements.ts";
 import { labelWith, partText } from "../edit/edit-label.ts";
 import { addStepBeside, changeStep, removeStep } from "../edit/edit-steps.ts";
-import { findTable } from "../../designs/syntax/board/edit-tables.ts";
+import { checksBelow } from "../edit/step-checks.ts";
 import { findBox, readBoard, type BoardStep } from "../../designs/syntax/board/read-board.ts";
 import { addClauses, withoutDerivedGuard } from "../line/add-clauses.ts";
 import { type AppliedLine, applyReadLine, placeIn } from "../line/apply-line.ts";
-import { addColumn, columnsOf } from "../line/own-names.ts";
 import { lineOf, type LinePart, readingAt, type StepLine } from "../line/step-line.ts";
 import type { StepPlace } from "../line/write-label.ts";
 import type { Pairs } from "../../designs/syntax/reader/brackets.ts";
@@ -48,33 +45,9 @@ export function setClause(place: StepPlace, clause: Clause, pairs: Pairs): Appli
   const ownerOfColumn = attributes.get("key") === "caller" ? "key" : "guard";
   if (clause.attribute === ownerOfColumn) attributes.delete("column");
   attributes.delete(clause.attribute);
-  const parts = line.parts.with(place.part ?? 0, {
-    ...part,
-    attributes,
-    hasNewValues: clause.attribute === "set",
-  });
+  const parts = line.parts.with(place.part ?? 0, { ...part, attributes });
   const added = { parts: [{ ...part, attributes: new Map(pairs) }], timing: new Map() };
   return writeStep(place, addClauses({ ...line, parts }, added, place.part));
-}
-
-/** Replaces the column values in a part's `set` or `where` clause. Adds any unknown column to the table's definition. */
-export function setValues(
-  place: StepPlace,
-  attribute: "set" | "where",
-  values: readonly ColumnValue[],
-): AppliedLine {
-  const pairs: Pairs = values.length > 0 ? [[attribute, storeColumnValues(values)]] : [];
-  const { data } = partAt(lineOf(place), place);
-  const applied = setClause(place, { name: attribute, attribute }, pairs);
-  let { result, notes } = applied;
-  if (result === undefined || findTable(result.text, data) === undefined) return applied;
-  const index = result.diagram.steps.indexOf(result.at);
-  for (const { column } of values) {
-    if (findName(columnsOf(result.text, data), column) !== undefined) continue;
-    result = placeIn(addColumn(result.text, data, column, false), result, index);
-    notes = [...notes, { rule: "new-column", params: { name: column, owner: data } }];
-  }
-  return { ...applied, result, notes };
 }
 
 /** Changes a part's verb, data or box. It keeps the clauses that the new verb can have. */
@@ -102,7 +75,8 @@ export function setOperation(
       ? setOperation({ ...result, part: 0 }, { verb, data, to })
       : writeStep(place, line);
   }
-  const parts = line.parts.with(place.part ?? 0, part);
+  const { statement, check } = data === old.data ? old : part;
+  const parts = line.parts.with(place.part ?? 0, { ...part, statement, check });
   return writeStep(place, { ...line, parts }, { to });
 }
 
@@ -120,10 +94,13 @@ export function setStepNote(place: StepPlace, typed: string): AppliedLine {
   const inline = inlineNoteOf(place);
   if (note.startsWith(inline))
     return writeStep(place, line, { note: note.slice(inline.length).replace(/^[ ,]+/, "") });
-  const parts = line.parts.map((part, at) => ({
-    ...part,
-    text: sentenceOf(place).parts[at]?.code?.text || printPart(part),
-  }));
+  const parts = line.parts.map((part, at) => {
+    const code = sentenceOf(place).parts[at]?.code?.text;
+    return {
+      ...part,
+      text: code ? [code, part.check].filter(Boolean).join(", ") : printPart(part),
+    };
+  });
   return writeStep(place, { ...line, parts }, { note });
 }
 
@@ -174,6 +151,7 @@ function isMergeable(place: StepPlace): boolean {
     previous?.to === step.to &&
     previous.from === step.from &&
     previous.arrow === step.arrow &&
+    [previous, step].every(({ line }) => checksBelow(place.text.split("\n"), line).length === 0) &&
     timingInLabel(previous) === timingInLabel(step) &&
     previous.frames.at(-1)?.line === step.frames.at(-1)?.line &&
     [previous, step].every((at) => lineOf({ ...place, at }).parts.every((it) => isAccess(it.verb)))

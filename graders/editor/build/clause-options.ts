@@ -7,6 +7,7 @@ import { TIMING } from "../../designs/syntax/phrases/timing-phrases.ts";
 import type { Pairs } from "../../designs/syntax/reader/brackets.ts";
 import { isAccess } from "../../designs/syntax/reader/verb-table.ts";
 import { type Clause, CLAUSES } from "./clause-table.ts";
+import { isExecuted } from "./request-values.ts";
 import { verbOfPart } from "./verbs.ts";
 
 /** One way to fill in a clause. */
@@ -16,6 +17,8 @@ export interface ClauseOption {
   /** An explanation of the option's effect. */
   readonly meaning: string | undefined;
   readonly slot: { readonly kind: string; readonly values: readonly string[] } | undefined;
+  /** Whether the option only names a technique, in a step whose test needs the statement itself. */
+  readonly needsStatement?: boolean;
   /**
    * Returns the attributes to store for this option, with `value` filled into its slot.
    * Undefined if the value is invalid for the slot.
@@ -39,6 +42,9 @@ const MEANINGS: Readonly<Record<string, string>> = {
   "route=by:{column}": "The same value always goes to the same machine or partition",
   "key=by:{column}": "A second attempt with the same value in that column changes nothing",
 };
+
+/** The guards that a test can run without a further statement. */
+const RUNNING_GUARDS = ["unique", "owner", "none"];
 
 /** The clauses that a part can have, in the order of the menus. */
 export function clausesFor(part: LinePart): Clause[] {
@@ -89,6 +95,11 @@ export function optionsOf(clause: Clause, part: LinePart, place: LinePlace): Cla
       return {
         text: phrase.text.replace(/^and /, "").replace(SLOT, "…"),
         meaning: MEANINGS[`${attribute}=${value}`] ?? choices[value],
+        needsStatement:
+          attribute === "guard" &&
+          part.verb !== "read" &&
+          isExecuted(place) &&
+          !RUNNING_GUARDS.includes(value),
         slot: kind === undefined ? undefined : { kind, values: AMOUNTS[kind] ?? columns },
         pairsWith: (filler) =>
           fitsSlot(phrase, filler)

@@ -1,16 +1,11 @@
 import { expect, test } from "vitest";
+import { readComparison } from "../../designs/syntax/writer/written-tests.ts";
 import { inBrackets } from "../../fixtures/read-step.ts";
 import { moveRow, removeRow, renameRow } from "../edit/edit-rows.ts";
 import { stepWords } from "../edit/step-words.ts";
 import { lineNotesText } from "../line/line-notes.ts";
-import {
-  joinPrevious,
-  setClause,
-  setOperation,
-  setStepNote,
-  setValues,
-  splitPart,
-} from "./change-step.ts";
+import { joinPrevious, setClause, setOperation, setStepNote, splitPart } from "./change-step.ts";
+import { setValues } from "./change-statement.ts";
 import { CLAUSES } from "./clause-table.ts";
 import { stored } from "./fixtures/pick-steps.ts";
 import { linesIn, placeAt, sheetWith } from "./fixtures/sample-place.ts";
@@ -58,42 +53,47 @@ test.each([
 });
 
 test.each([
-  [SELL, "where", "id:? state:open", `${SELL} AND state = 'open'`],
-  [SELL, "where", "", "UPDATE tweets SET likes = likes - 1 WHERE likes > 0"],
-  [SELL, "set", "likes:? seen:true", SELL.replace(" WHERE", ", seen = true WHERE")],
+  [SELL, "where", "+state = 'open'", `${SELL} AND state = 'open'`],
+  [SELL, "where", "-id = $1", "UPDATE tweets SET likes = likes - 1 WHERE likes > 0"],
+  [SELL, "set", "+seen = true", SELL.replace(" WHERE", ", seen = true WHERE")],
   [
-    "UPDATE tweets SET a = 1 WHERE b < 2 OR c < 3",
+    "UPDATE tweets SET a = 1 WHERE b<2 OR c BETWEEN 1 AND 3 RETURNING a",
     "where",
-    "id:?",
-    "UPDATE tweets SET a = 1 WHERE (b < 2 OR c < 3) AND id = ?",
+    "+id = ?",
+    "UPDATE tweets SET a = 1 WHERE (b<2 OR c BETWEEN 1 AND 3) AND id = ? RETURNING a",
   ],
   [
     "SELECT * FROM tweets ORDER BY id LIMIT 5",
     "where",
-    "sent:false",
+    "+sent = false",
     "SELECT * FROM tweets WHERE sent = false ORDER BY id LIMIT 5",
   ],
   [
     "UPDATE tweets SET state = 'sent' WHERE state = 'new'",
     "where",
-    "",
+    "-state = 'new'",
     "UPDATE tweets SET state = 'sent'",
   ],
-] as const)(
-  "in %s, new values for %s keep the rest of the statement",
-  (label, name, values, expected) => {
-    const list = values
-      .split(" ")
-      .filter(Boolean)
-      .map((it) => it.split(":"));
-    const applied = setValues(
-      lastOf(label),
-      name,
-      list.map(([column = "", value = ""]) => ({ column, value })),
-    );
-    expect(labelsIn(stored(applied))).toEqual([expected]);
-  },
-);
+  [
+    "INSERT INTO tweets (id, at) VALUES ($1, NOW()) ON CONFLICT DO NOTHING, with a timeout of 1s",
+    "set",
+    "+sent = false",
+    "INSERT INTO tweets (id, at, sent) VALUES ($1, NOW(), false) ON CONFLICT DO NOTHING, with a timeout of 1s",
+  ],
+  [
+    "update tweets set at to now + 10 min only if sent is false, with a timeout of 1s // why",
+    "where",
+    "+id = :id",
+    "update tweets set at = now() + interval '10 minutes' where sent = false and id = :id, with a timeout of 1s // why",
+  ],
+] as const)("in %s, a change of %s (%s) keeps the rest", (label, name, change, expected) => {
+  const place = lastOf(label);
+  const old = sentenceOf(place).parts[0]![name];
+  const tests = change.startsWith("+")
+    ? [...old, readComparison(change.slice(1))]
+    : old.filter((it) => !("text" in it && it.text === change.slice(1)));
+  expect(labelsIn(stored(setValues(place, name, tests)))).toEqual([expected]);
+});
 
 test("a statement that has to be rewritten keeps its condition, and the user is told", () => {
   const label = "DELETE FROM tweets WHERE id = ? AND (likes < 1 OR age > 9)";

@@ -18,7 +18,8 @@ test("ROLLBACK has no slots, so that it is shown as written", () => {
 
 test("a condition is shown, and not the guard that follows from it", () => {
   const line = "API->>DB: UPDATE drivers SET n = n - 1 WHERE n > 0";
-  expect(clausesIn(line, "UPDATE")).toEqual(["only if n > 0"]);
+  expect(clausesIn(line, "UPDATE")).toEqual([]);
+  expect(sentenceIn(line, "UPDATE").parts[0]!.where).toMatchObject([{ text: "n > 0" }]);
 });
 
 test.each([

@@ -1,7 +1,8 @@
-import { type ColumnValue, readColumnValues } from "../../designs/problem/column-values.ts";
 import { attributeOf } from "../../designs/problem/further-attributes.ts";
-import type { BoardStep } from "../../designs/syntax/board/read-board.ts";
+import { type BoardStep, findBox, readBoard } from "../../designs/syntax/board/read-board.ts";
 import type { ReadPart } from "../../designs/syntax/reader/reading.ts";
+import { attributesOf } from "../../designs/syntax/reader/statement-attributes.ts";
+import { isAccess } from "../../designs/syntax/reader/verb-table.ts";
 import { statementText } from "../../designs/syntax/writer/edit-statements.ts";
 import { attributesBeside, ownCodeOf } from "../edit/step-words.ts";
 import { lineOf, type LinePart, type LinePlace, readingAt } from "../line/step-line.ts";
@@ -10,6 +11,8 @@ import { type Phrase, SLOT } from "../../designs/syntax/phrases/phrase-table.ts"
 import { takeClauses } from "../../designs/syntax/phrases/take-clauses.ts";
 import { clausesFor, phrasesOf } from "./clause-options.ts";
 import { type Clause, CLAUSES } from "./clause-table.ts";
+import { isExecuted } from "./request-values.ts";
+import { actionIn, slotsOf, type StatementSlots } from "./statement-slots.ts";
 import { verbOfPart } from "./verbs.ts";
 
 /** A step as the editor shows it: a sentence with slots. */
@@ -20,15 +23,17 @@ export interface Sentence {
   readonly note: string;
 }
 
-export interface SentencePart {
+export interface SentencePart extends StatementSlots {
   readonly part: LinePart;
   readonly verb: string;
   /** The verb to show. It is the user's own if `verb` would name another operation, as "increment" would for `DECR`. */
   readonly shownVerb: string;
+  /** Whether the operation is a Redis command, or has to become one before a test can run it. */
+  readonly takesCommand: boolean;
+  /** What a call asks of a provider, or "" if it does not say. Undefined if no test needs to know. */
+  readonly action: string | undefined;
   /** Set if the operation is written in SQL or as a Redis command. */
   readonly code: WrittenCode | undefined;
-  readonly set: readonly ColumnValue[];
-  readonly where: readonly ColumnValue[];
   /**
    * The clauses that this part states, and its empty slots. The first part also has the
    * clauses about when the step runs.
@@ -55,6 +60,7 @@ export function sentenceOf(place: StepPlace): Sentence {
   const { parts, timing } = lineOf(place);
   const reading = readingAt(place, place.at);
   if (parts[0]?.verb === "" || reading.isBookkeeping) return { parts: [], note: "" };
+  const kind = findBox(readBoard(place.text), place.at.to)?.kind;
   return {
     parts: parts.map((part, at) => {
       const clauses = statedClauses(part, at === 0 ? timing : new Map(), place);
@@ -63,13 +69,21 @@ export function sentenceOf(place: StepPlace): Sentence {
       const [word = ""] =
         code?.text.split(" ") ?? SUBTRACTING.exec(statementText(place.at.text, read.index)) ?? [];
       const verb = verbOfPart(part);
+      const slots = slotsOf(place.at, read);
+      const action = actionIn(place.at.text);
       return {
         part,
+        takesCommand:
+          slots.command !== undefined ||
+          (isExecuted(place) &&
+            kind === "cache" &&
+            isAccess(part.verb) &&
+            slots.set.length + slots.where.length === 0),
+        action: kind === "external" && (isExecuted(place) || action !== "") ? action : undefined,
         verb,
         shownVerb: (verb === "increment" && word) || verb,
         code,
-        set: readColumnValues(part.attributes.get("set")),
-        where: readColumnValues(part.attributes.get("where")),
+        ...slots,
         clauses,
       };
     }),
@@ -100,14 +114,16 @@ export function inlineNoteOf(place: StepPlace): string {
 function statedClauses(
   part: LinePart,
   timing: ReadonlyMap<string, string>,
-  { subject }: LinePlace,
+  place: LinePlace,
 ): StatedClause[] {
   const verb = verbOfPart(part);
   const [left, timingLeft] = [new Map(part.attributes), new Map(timing)];
   const stated: StatedClause[] = [];
   // Show the user's condition, and not the guard that kata derives from it.
-  const condition = part.isGuardDerived ? left.get("if") : undefined;
-  if (condition !== undefined) for (const name of ["guard", "column"]) left.delete(name);
+  const derived = part.statement && attributesOf(part.statement);
+  if (part.isGuardDerived && (left.has("if") || isExecuted(place)))
+    for (const name of ["guard", "column"]) left.delete(name);
+  if (derived?.if === left.get("if")) left.delete("if");
   // Try all clauses, since a typed step can have a clause that the menu does not offer for its verb.
   for (const clause of new Set([...clausesFor(part), ...CLAUSES])) {
     if (clause.attribute === "mode" && verb !== "write") continue;
@@ -118,15 +134,12 @@ function statedClauses(
   }
   for (const name of ["mode", "set", "where"]) left.delete(name);
   for (const [attribute, value] of left) {
-    const { ask = attribute, choices = {} } = attributeOf(subject.task, attribute) ?? {};
+    const { ask = attribute, choices = {} } = attributeOf(place.subject.task, attribute) ?? {};
     const clause = CLAUSES.find((it) => it.attribute === attribute) ?? { name: ask, attribute };
     const [phrase] = takeClauses(new Map([[attribute, value]]));
     stated.push({
       clause,
-      text:
-        value === condition
-          ? `only if ${value}`
-          : (phrase?.replace(/^and /, "") ?? wordsFor(attribute, value, choices)),
+      text: phrase?.replace(/^and /, "") ?? wordsFor(attribute, value, choices),
     });
   }
   return stated;

@@ -140,6 +140,7 @@ function contentOf(action: Action): string {
     own?.code?.text,
     own?.set,
     own?.where,
+    own?.part.check,
     clauses,
     isJoined,
     note,

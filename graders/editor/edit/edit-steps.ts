@@ -10,6 +10,7 @@ import {
   spliceLines,
 } from "../../designs/syntax/board/edit-lines.ts";
 import type { Board, Diagram, BoardStep } from "../../designs/syntax/board/read-board.ts";
+import { checksBelow } from "./step-checks.ts";
 
 export type NewStep = Pick<BoardStep, "from" | "to" | "arrow" | "text">;
 
@@ -65,8 +66,9 @@ export function addLines(
       ...EMPTY_DIAGRAM.toSpliced(2, 0, ...indented("  ")),
     ]);
   }
-  let last = after.line;
-  while (last - after.line < maxEnds && END.test(lineAt(text, last + 1))) last += 1;
+  const own = after.line + checksBelow(text.split("\n"), after.line).length;
+  let last = own;
+  while (last - own < maxEnds && END.test(lineAt(text, last + 1))) last += 1;
   return spliceLines(text, last + 1, 0, indented(indentOf(lineAt(text, last))));
 }
 
@@ -102,6 +104,8 @@ export function addStepBeside(
   side: "before" | "after",
 ): string {
   const line = indentOf(lineAt(text, step.line)) + stepLine(diagram, added);
+  const checkCount = side === "after" ? checksBelow(text.split("\n"), step.line).length : 0;
+  if (checkCount > 0) return spliceLines(text, step.line + checkCount + 1, 0, [line]);
   return rewriteStep(text, step, (statement) => [
     side === "before" ? `${line}\n${statement}` : `${statement}\n${line}`,
   ]);
@@ -129,9 +133,10 @@ export function stepsWithReplies(
   return chosen.toSorted((a, b) => a.line - b.line);
 }
 
-/** Removes a step, and any blocks that become empty. */
+/** Removes a step with its checks, and any blocks that become empty. */
 export function removeStep(text: string, step: BoardStep): string {
-  let result = rewriteStep(text, step, () => []);
+  const checkCount = checksBelow(text.split("\n"), step.line).length;
+  let result = rewriteStep(spliceLines(text, step.line + 1, checkCount), step, () => []);
   for (let line = step.line; ; line -= 1) {
     const isEmpty =
       step.frames.some(({ block }) => block === line - 1) &&

@@ -1,5 +1,6 @@
 import { anyOf, wordList } from "../../model/any-of.ts";
 import { END, indentOf } from "./edit-steps.ts";
+import { checksBelow } from "./step-checks.ts";
 import type { BoardStep } from "../../designs/syntax/board/read-board.ts";
 
 /* Wraps and unwraps Mermaid blocks in a worksheet's lines. Line indexes are 0-based here. */
@@ -8,11 +9,11 @@ const BLOCK_KEYWORDS = wordList("loop opt alt par par_over break critical rect b
 /** The first line of a block. A line with an arrow is a call from a box that is named like a keyword. */
 const OPENS = new RegExp(String.raw`^\s*${anyOf(BLOCK_KEYWORDS)}(?:\s(?!.*-[>)])|$)`, "i");
 
-/** The first and last line of a step, or of its block at this depth. */
+/** The first and last line of a step with its checks, or of its block at this depth. */
 export function spanOf(lines: readonly string[], step: BoardStep, depth: number): [number, number] {
   const block = step.frames[depth]?.block;
   return block === undefined
-    ? [step.line - 1, step.line - 1]
+    ? [step.line - 1, step.line - 1 + checksBelow(lines, step.line).length]
     : [block - 1, endOf(lines, block - 1)];
 }
 

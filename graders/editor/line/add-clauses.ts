@@ -13,6 +13,7 @@ export function addClauses(old: StepLine, added: StepLine, at = 0): StepLine {
           ...part,
           attributes: withAttributes(part, first.attributes),
           addedWords: first.addedWords,
+          statement: statesValues(first.attributes) ? undefined : part.statement,
         }
       : part,
   );
@@ -28,13 +29,16 @@ export function withoutDerivedGuard(part: LinePart): LinePart {
   return { ...part, attributes };
 }
 
+function statesValues(attributes: ReadonlyMap<string, string>): boolean {
+  return ["set", "where", "if"].some((name) => attributes.has(name));
+}
+
 /**
  * Merges new attributes into a part's attributes, and removes the old ones that they contradict.
  * `column` describes the idempotency key if `key=caller`, and otherwise the guard.
  */
 function withAttributes(part: LinePart, stated: ReadonlyMap<string, string>): Map<string, string> {
-  const changesValues = ["set", "where", "if"].some((name) => stated.has(name));
-  const { verb, attributes: old } = changesValues ? withoutDerivedGuard(part) : part;
+  const { verb, attributes: old } = statesValues(stated) ? withoutDerivedGuard(part) : part;
   const [attributes, added] = [new Map(old), new Map(stated)];
   const [guard, key] = [added.get("guard"), added.get("key")];
   const hasClientKey = old.get("key") === "caller";

@@ -61,10 +61,19 @@ export function differences(before: LinePlace, after: StepPlace): LineNote[] {
     typeof at !== "number" &&
     at.from === after.at.from &&
     at.to === owner &&
-    meaningKey(old) === meaningKey(now)
+    meaningKey(old) === meaningKey(now) &&
+    valuesKey(old) === valuesKey(now)
   )
     notes.push({ rule: "unchanged", params: { name: "" } });
   return notes;
+}
+
+/** A key for what the attributes leave out: the values that are no constants, a Redis key, and a check. */
+function valuesKey({ parts }: StepLine): string {
+  const values = parts.map(({ statement: it, check }) =>
+    it?.kind === "access" ? [it.set, it.condition?.expr, it.command, check] : [it, check],
+  );
+  return JSON.stringify(values);
 }
 
 /** Returns a note for each SQL statement or Redis command that an edit has replaced by kata's words. */

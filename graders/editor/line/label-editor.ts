@@ -13,10 +13,6 @@ import {
 import { PLAIN_CALL } from "../../designs/syntax/writer/plain-verb.ts";
 import { withAttributes } from "../../designs/syntax/writer/with-attributes.ts";
 import { withoutAttribute } from "../../designs/syntax/writer/without-attribute.ts";
-import { placedStatements, rangeOf, spliced } from "../../designs/syntax/writer/label-ranges.ts";
-import { withValues } from "../../designs/syntax/writer/with-values.ts";
-import { readColumnValues } from "../../designs/problem/column-values.ts";
-import { codeOf } from "../edit/step-words.ts";
 import type { DesignTask } from "../../designs/problem/design-parts.ts";
 import { memoized } from "../../designs/text/memoized.ts";
 import { findName } from "../../designs/text/names.ts";
@@ -78,7 +74,6 @@ export class LabelEditor {
       index === undefined ? withFurtherStatement(label, text) : withStatement(label, index, text);
     const candidates = [
       () => (part.text === undefined ? label : withText(part.text)),
-      () => this.#withValues(label, at, part),
       () => withText(printPart(part)),
       () => withText(printPart({ ...part, isNewData: true })),
       () => withText(printPart({ ...part, verb: part.verb === "call" ? PLAIN_CALL : part.verb })),
@@ -95,20 +90,6 @@ export class LabelEditor {
   #isJoined(label: string, at: number, part: LinePart): boolean {
     const [previous, own] = [at - 1, at].map((it) => this.read(label).parts[it]);
     return own !== undefined && own.index === previous?.index && isSameOperation(own, part);
-  }
-
-  /** Changes only the values that differ in a SQL statement. */
-  #withValues(label: string, at: number, part: LinePart): string {
-    const own = this.read(label).parts[at];
-    const code = own && codeOf({ text: label }, own);
-    const range = code && rangeOf(code, label, placedStatements(label)[own.index]?.start);
-    if (!range) return label;
-    let sql = label.slice(range.start, range.end);
-    for (const name of ["set", "where"] as const) {
-      const [old, now] = [own.attributes.get(name), part.attributes.get(name)];
-      if (old !== now) sql = withValues(sql, name, readColumnValues(old), readColumnValues(now));
-    }
-    return spliced(label, range, sql);
   }
 
   /** Adds and removes the phrases in which an operation differs. Changes nothing if its statement has to be rewritten. */
@@ -151,13 +132,6 @@ export class LabelEditor {
 /** Whether a label's operation lacks the wanted value of an attribute. A guard that follows from a condition may stay. */
 function differs(own: LinePart, wanted: LinePart, name: string): boolean {
   const value = wanted.attributes.get(name);
-  const modes = [value, own.attributes.get(name)];
-  if (
-    name === "mode" &&
-    wanted.hasNewValues &&
-    modes.every((it) => it === "add" || it === "update")
-  )
-    return false;
   const isDerived = own.isGuardDerived === true && ["guard", "column"].includes(name);
   return own.attributes.get(name) !== value && !(isDerived && value === undefined);
 }

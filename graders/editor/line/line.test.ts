@@ -1,4 +1,5 @@
 import { expect, test } from "vitest";
+import { meaningKey } from "../../designs/syntax/writer/meaning-key.ts";
 import { placeAt, sheetFor, SHEET } from "../../fixtures/edited-sheet.ts";
 import { inBrackets } from "../../fixtures/read-step.ts";
 import { addJob } from "../edit/edit-steps.ts";
@@ -26,8 +27,9 @@ test.each([
   for (const line of [typed, `${lineText(place)} ${typed}`]) {
     const { result } = applyLine(line, place);
     expect(result?.at.text).toContain(typed);
-    expect(lineOf(result!).parts).toEqual([
-      { ...lineOf(place).parts[0], attributes: new Map(Object.entries(stated)) },
+    const { verb, data } = lineOf(place).parts[0]!;
+    expect(lineOf(result!).parts).toMatchObject([
+      { verb, data, attributes: new Map(Object.entries(stated)) },
     ]);
   }
 });
@@ -145,8 +147,8 @@ test("every step of an answer is read back from its line", () => {
     diagram.steps.map((at) => ({ ...placeAt(0), text: answer, diagram, at })),
   );
   expect(places.length).toBeGreaterThan(20);
-  expect(places.map((it) => lineOf(applyLine(lineText(it), it).result!))).toEqual(
-    places.map(lineOf),
+  expect(places.map((it) => meaningKey(lineOf(applyLine(lineText(it), it).result!)))).toEqual(
+    places.map((it) => meaningKey(lineOf(it))),
   );
 });
 

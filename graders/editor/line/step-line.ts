@@ -24,7 +24,7 @@ import { plainVerbAt } from "../../designs/syntax/writer/plain-verb.ts";
 import { withAttributes } from "../../designs/syntax/writer/with-attributes.ts";
 import { withoutBrackets } from "../../designs/syntax/writer/without-attribute.ts";
 import { findName } from "../../designs/text/names.ts";
-import type { Reading } from "../../designs/syntax/reader/reading.ts";
+import type { Reading, ReadPart } from "../../designs/syntax/reader/reading.ts";
 import { branchOf } from "../trace/edit-frames.ts";
 import { timingOf } from "./timing.ts";
 
@@ -51,8 +51,8 @@ export interface LinePart {
   readonly attributes: Map<string, string>;
   /** Whether its guard follows from its `SET` and `WHERE`, and so changes with them. */
   readonly isGuardDerived?: boolean;
-  /** Whether its values are new, so that it may turn from an increment into an update or back. */
-  readonly hasNewValues?: boolean;
+  readonly statement?: ReadPart["statement"] | undefined;
+  readonly check?: string | undefined;
   /** The statement as the user wrote it, if it is new to the step's label. */
   readonly text?: string | undefined;
   /** The clauses that the user typed for this operation, as they were typed. */
@@ -123,7 +123,9 @@ export function lineOf(place: LinePlace): StepLine {
  */
 export function partsOf({ parts }: Reading, { from, to }: Arrow, isReply: boolean): LinePart[] {
   const plainVerb = isBroker(from) ? "deliver" : isClient(to) ? "push" : "call";
-  return parts.map(({ verb, data, attributes, statement }) => ({
+  return parts.map(({ verb, data, attributes, statement, check }) => ({
+    statement,
+    check,
     ...(statement &&
       attributesOf(statement).guard === "state" &&
       attributes.get("guard") === "state" && { isGuardDerived: true }),

@@ -1,5 +1,6 @@
 import type { Frame } from "../../designs/syntax/drawing/read-sequence.ts";
 import { END, indentOf, oneLine } from "../edit/edit-steps.ts";
+import { checksBelow } from "../edit/step-checks.ts";
 import type { Diagram, BoardStep } from "../../designs/syntax/board/read-board.ts";
 import { isMissBlock, timerIn } from "../../designs/syntax/drawing/block-labels.ts";
 
@@ -90,7 +91,8 @@ function reframe(
 ): string {
   if (!canSet(diagram, step, condition)) return text;
   const lines = text.split("\n");
-  const [above, below] = [lines.slice(0, step.line - 1), lines.slice(step.line)];
+  const last = step.line + checksBelow(lines, step.line).length;
+  const [above, below] = [lines.slice(0, step.line - 1), lines.slice(last)];
   const own = lines[step.line - 1] ?? "";
   const old = framesFrom(step, condition).map(({ block }) => lines[block - 1] ?? "");
   for (const line of old.toReversed()) {
@@ -103,14 +105,15 @@ function reframe(
   const indent = (depth: number): string => indentOf(old[0] ?? own) + "  ".repeat(depth);
   const block = [
     ...openings.map((it, depth) => indent(depth) + it.trim()),
-    indent(openings.length) + own.trim(),
+    ...lines.slice(step.line - 1, last).map((it) => indent(openings.length) + it.trim()),
     ...openings.map((_, depth) => `${indent(depth)}end`).toReversed(),
   ];
   // Merge with an identical block that ends directly above.
   const previous = diagram.steps.findLast(({ line }) => line < step.line);
   const frame = previous?.frames.at(-1);
   const isJoined =
-    previous?.line === above.length - 1 &&
+    previous !== undefined &&
+    previous.line + checksBelow(lines, previous.line).length === above.length - 1 &&
     END.test(above.at(-1) ?? "") &&
     `${frame?.keyword} ${frame?.label}` === opening;
   return [

@@ -1,5 +1,6 @@
 import { lineAt, spliceLines } from "../../designs/syntax/board/edit-lines.ts";
 import { indentOf } from "../edit/edit-steps.ts";
+import { checksBelow } from "../edit/step-checks.ts";
 import { type Diagram, type BoardStep, diagramNow } from "../../designs/syntax/board/read-board.ts";
 import { canSet, setMiss, setTimer } from "./edit-frames.ts";
 import { isMissBlock, timerIn } from "../../designs/syntax/drawing/block-labels.ts";
@@ -22,13 +23,18 @@ export function canSwap(diagram: Diagram, index: number): boolean {
   return [a, b].every(isAlone) && (isInSameBlock(a, b) || [a, b].every(isPlain));
 }
 
-/** Swaps a step with the next. Each keeps its "only on a miss" and its timer. */
+/** Swaps a step with the next. Each keeps its checks, its "only on a miss" and its timer. */
 export function swapSteps(text: string, diagram: Diagram, index: number): string {
   const [a, b] = [diagram.steps[index], diagram.steps[index + 1]];
   if (a === undefined || b === undefined || !canSwap(diagram, index)) return text;
-  const put = (into: string, { line }: BoardStep, step: BoardStep): string =>
-    spliceLines(into, line, 1, [indentOf(lineAt(text, line)) + lineAt(text, step.line).trim()]);
-  let result = put(put(text, a, b), b, a);
+  const lines = text.split("\n");
+  const linesOf = ({ line }: BoardStep): string[] =>
+    lines.slice(line - 1, line + checksBelow(lines, line).length);
+  const put = (into: string, old: BoardStep, step: BoardStep): string => {
+    const moved = linesOf(step).map((it) => indentOf(lineAt(text, old.line)) + it.trim());
+    return spliceLines(into, old.line, linesOf(old).length, moved);
+  };
+  let result = put(put(text, b, a), a, b);
   // Parse the text again before each edit, because changing a block shifts the lines below it.
   const change = (at: number, edit: (now: Diagram, step: BoardStep) => string): void => {
     const now = diagramNow(result, diagram);

@@ -1,4 +1,5 @@
 import { type ReactElement, type ReactNode, useRef, useState } from "react";
+import type { ValueChoice } from "../../../../graders/editor/index.ts";
 import { Icon, type IconName } from "../../controls/icon.tsx";
 import { useTypedText } from "../../controls/unsaved-text.ts";
 
@@ -24,6 +25,21 @@ export function Chip({ label, isChosen, onClick, children }: ChipProps): ReactEl
       {children}
     </button>
   );
+}
+
+interface ValueProps {
+  readonly choices: readonly ValueChoice[];
+  readonly chosen: readonly string[];
+  readonly onPick: (text: string) => void;
+}
+
+/** A chip for each value, with what it stands for. */
+export function ValueChips({ choices, chosen, onPick }: ValueProps): ReactNode {
+  return choices.map(({ text, meaning }) => (
+    <Chip key={text} isChosen={chosen.includes(text)} onClick={() => onPick(text)}>
+      {text} {meaning && <small>{meaning}</small>}
+    </Chip>
+  ));
 }
 
 interface OptionProps {

@@ -5,12 +5,14 @@ import {
   type ClauseOption,
   filterClauses,
   optionsOf,
+  readSet,
   type SentencePart,
   setClause,
   type StepPlace,
 } from "../../../../graders/editor/index.ts";
 import { focusAtEnd } from "../../controls/take-focus.ts";
 import { Chip, Entry, Option } from "./choices.tsx";
+import type { OpenSlot } from "./open-slot.ts";
 import { Picker } from "./picker.tsx";
 
 interface Props {
@@ -18,6 +20,7 @@ interface Props {
   readonly own: SentencePart;
   readonly clause: Clause;
   readonly onApply: (applied: AppliedLine) => void;
+  readonly onOpen: (slot: OpenSlot) => void;
   readonly onClose: () => void;
 }
 
@@ -30,8 +33,11 @@ const EXAMPLES: Readonly<Record<string, string>> = {
 };
 
 /** Lists the options of one clause. A single click chooses both an option and its value. */
-export function ClausePicker({ place, own, clause, onApply, onClose }: Props): ReactElement {
+export function ClausePicker(props: Props): ReactElement {
+  const { place, own, clause, onApply, onOpen, onClose } = props;
   const stated = own.clauses.find((it) => it.clause.attribute === clause.attribute)?.text;
+  const options = optionsOf(clause, own.part, place);
+  const isStatement = (it: ClauseOption): boolean => it.needsStatement === true;
   const choose = (option: ClauseOption, value = ""): string | undefined => {
     const pairs = option.pairsWith(value);
     if (pairs === undefined) return `That is not a ${option.slot?.kind ?? "value"}.`;
@@ -82,9 +88,22 @@ export function ClausePicker({ place, own, clause, onApply, onClose }: Props): R
           onClick={() => onApply(setClause(place, clause, []))}
         />
       )}
-      {optionsOf(clause, own.part, place).map(optionRow)}
+      {options.some(isStatement) && (
+        <Option
+          text="only if …"
+          meaning="State the condition. The tests run it. To lock a row, read it with a lock first."
+          onClick={() => onOpen({ kind: conditionSlot(own), part: place.part ?? 0 })}
+        />
+      )}
+      {options.filter((it) => !isStatement(it)).map(optionRow)}
     </Picker>
   );
+}
+
+/** The slot in which an operation states its condition. */
+function conditionSlot({ command, takesCommand }: SentencePart): "existence" | "command" | "where" {
+  if (command !== undefined && readSet(command) !== undefined) return "existence";
+  return takesCommand ? "command" : "where";
 }
 
 interface ListProps {

@@ -15,6 +15,7 @@ import {
   currentServer,
   lineNotesText,
   type LinePlace,
+  sentenceOf,
   serversFor,
   type StepTarget,
   tableTargets,
@@ -58,7 +59,9 @@ export function NewStepPane({ focus }: { readonly focus: NewStepFocus }): ReactE
     const now = { ...place, text, diagram: diagramNow(text, place.diagram) };
     const applied = addPickedStep(now, { from, to: target.box.name, verb, data: target.data });
     const [index, said] = [store(applied), lineNotesText(applied.notes)];
-    const opens = firstBlank(board, { target, verb }, isJobStart);
+    const takesCommand = applied.result && sentenceOf(applied.result).parts[0]?.takesCommand;
+    const opens =
+      takesCommand && !isJobStart ? "command" : firstBlank(board, { target, verb }, isJobStart);
     if (index === undefined) setNotice(said);
     else show({ kind: "step", index, opens, notice: said }, place.diagram.id);
   };

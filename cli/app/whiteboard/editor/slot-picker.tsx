@@ -2,13 +2,17 @@ import type { ReactNode } from "react";
 import { diagramNow, findBox, unescaped } from "../../../../graders/designs/index.ts";
 import {
   type AppliedLine,
+  ACTION_MEANINGS,
   boxTargets,
+  CHECK_ACTIONS,
   moveToCaller,
   otherVerbs,
   providerNames,
   type Sentence,
   type SentencePart,
+  setCheck,
   setOperation,
+  setProviderAction,
   setReplyStatus,
   setStepNote,
   type StepPlace,
@@ -21,6 +25,7 @@ import { useWhiteboard, type Whiteboard } from "../state/whiteboard.ts";
 import { BoxChoices } from "./box-choices.tsx";
 import { Chip, Entry, Option } from "./choices.tsx";
 import { ClauseList, ClausePicker } from "./clause-picker.tsx";
+import { CommandPicker } from "./command-picker.tsx";
 import { ConsumerPicker } from "./consumer-picker.tsx";
 import type { OpenSlot } from "./open-slot.ts";
 import { Picker } from "./picker.tsx";
@@ -31,7 +36,7 @@ interface Props {
   readonly sentence: Sentence;
   readonly slot: OpenSlot;
   readonly onOpen: (slot: OpenSlot | undefined) => void;
-  readonly onApply: (applied: AppliedLine) => void;
+  readonly onApply: (applied: AppliedLine, next?: OpenSlot) => void;
 }
 
 const STATUSES = ["200", "201", "202", "301", "302", "404", "409", "429"];
@@ -47,7 +52,9 @@ export function SlotPicker({ place, sentence, slot, onOpen, onApply }: Props): R
   const { part, verb } = own;
   switch (slot.kind) {
     case "clause":
-      return <ClausePicker {...{ place, onApply, onClose }} own={own} clause={slot.clause} />;
+      return (
+        <ClausePicker {...{ place, onApply, onClose, onOpen }} own={own} clause={slot.clause} />
+      );
     case "more":
       return (
         <ClauseList
@@ -60,13 +67,35 @@ export function SlotPicker({ place, sentence, slot, onOpen, onApply }: Props): R
       );
     case "set":
     case "where":
+    case "check":
+      // A new key starts the picker afresh after each added value.
+      return <ValuePicker key={step.text} {...{ place, own, slot, onOpen, onApply }} />;
+    case "command":
+    case "argument":
+    case "existence":
+    case "expiry":
+      return <CommandPicker key={step.text} {...{ place, own, slot, onApply, onClose }} />;
+    case "checkAction":
+    case "action": {
+      const isCheck = slot.kind === "checkAction";
+      const choose = (it: string): AppliedLine =>
+        isCheck ? setCheck(place, it, own.check) : setProviderAction(place, it);
       return (
-        <ValuePicker
-          {...{ place, own, onApply, onClose }}
-          attribute={slot.kind}
-          index={slot.index}
-        />
+        <Picker
+          title={isCheck ? "What the check does" : "What the provider does"}
+          onClose={onClose}
+        >
+          {Object.entries(isCheck ? CHECK_ACTIONS : ACTION_MEANINGS).map(([text, meaning]) => (
+            <Option
+              key={text}
+              {...{ text, meaning }}
+              isChosen={text === (isCheck ? own.checkAction : own.action)}
+              onClick={() => onApply(choose(text))}
+            />
+          ))}
+        </Picker>
       );
+    }
     case "consumer":
       return <ConsumerPicker queue={step.to} diagram={diagram} onClose={onClose} />;
     case "note":

@@ -86,7 +86,7 @@ export function StepPane({ step, focus }: { step: BoardStep; focus: StepFocus })
           />
         }
       >
-        <StepSentence step={step} sentence={sentence} open={slot} onOpen={open}>
+        <StepSentence {...{ place, sentence }} open={slot} onOpen={open} onApply={apply}>
           <TransactionButton place={place} onApply={apply} />
         </StepSentence>
         {slot && (

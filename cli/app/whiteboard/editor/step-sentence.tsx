@@ -1,22 +1,30 @@
-import { Fragment, type ReactElement, type ReactNode } from "react";
-import { findBox, type BoardStep, unescaped } from "../../../../graders/designs/index.ts";
+import { type ReactElement, type ReactNode } from "react";
+import { findBox, isSameName, unescaped } from "../../../../graders/designs/index.ts";
 import {
+  type AppliedLine,
   type Clause,
   clausesFor,
+  comparisonsIn,
+  isExecuted,
+  printTests,
+  rowKeyAt,
   type Sentence,
   type SentencePart,
+  setValues,
   statusOf,
+  type StepPlace,
 } from "../../../../graders/editor/index.ts";
 import { Icon } from "../../controls/icon.tsx";
 import { useWhiteboard } from "../state/whiteboard.ts";
-import { comparisonText } from "../steps/step-list.tsx";
 import type { OpenSlot } from "./open-slot.ts";
+import { CommandSlots, TestSlots } from "./statement-lines.tsx";
 
 interface Props {
-  readonly step: BoardStep;
+  readonly place: StepPlace;
   readonly sentence: Sentence;
   readonly open: OpenSlot | undefined;
   readonly onOpen: (slot: OpenSlot) => void;
+  readonly onApply: (applied: AppliedLine) => void;
   /** Extra buttons, shown after the clause buttons of the last operation. */
   readonly children: ReactNode;
 }
@@ -25,7 +33,8 @@ const WITH_WHERE = new Set(["read", "update", "increment", "write", "delete"]);
 
 /** A step as a sentence. Each editable word is a slot, a button that opens a picker. */
 export function StepSentence(props: Props): ReactElement {
-  const { step, sentence, onOpen } = props;
+  const { place, sentence, onOpen } = props;
+  const step = place.at;
   const { parts, note } = sentence;
   if (parts.length === 0)
     return (
@@ -56,39 +65,60 @@ export function StepSentence(props: Props): ReactElement {
 }
 
 function PartLines(props: Props & { part: SentencePart; at: number }): ReactElement {
-  const { step, sentence, open, onOpen, at } = props;
+  const { place, sentence, open, onOpen, onApply, at, part: own } = props;
   const { board } = useWhiteboard();
-  const { part, verb, shownVerb, set, where, clauses } = props.part;
-  const slot = (own: OpenSlot, label: string, text?: ReactNode): ReactElement => (
+  const step = place.at;
+  const { part, verb, shownVerb, set, where, check, command, takesCommand, action } = own;
+  // A command has its own slots for a new key, its TTL and its condition.
+  const clauses = own.clauses.filter(
+    ({ clause, text }) =>
+      command === undefined ||
+      (text === undefined
+        ? clause.attribute === "onConflict"
+        : own.code?.clauses.includes(text) !== false),
+  );
+  const slot = (target: OpenSlot, label: string, text?: ReactNode): ReactElement => (
     <Slot
       label={label}
-      isOpen={JSON.stringify(open) === JSON.stringify(own)}
-      onClick={() => onOpen(own)}
+      isOpen={JSON.stringify(open) === JSON.stringify(target)}
+      onClick={() => onOpen(target)}
     >
       {text}
     </Slot>
   );
-  const values = (kind: "set" | "where", list: SentencePart["set"]): ReactElement => (
-    <span>
-      {kind}{" "}
-      {list.map((value, index) => (
-        <Fragment key={value.column}>
-          {kind === "where" && index > 0 && "and "}
-          {slot({ kind, part: at, index }, kind, comparisonText(value))}{" "}
-        </Fragment>
-      ))}
-      {slot(
-        { kind, part: at },
-        kind === "set" ? "Set a column" : "Add a condition",
-        <Icon name="plus" />,
-      )}
-    </span>
-  );
+  const lines = { own, part: at, slot };
+  const hasColumns = !takesCommand;
+  const hasWhere = hasColumns && WITH_WHERE.has(verb);
+  /** One click names the row by the request's inputs. */
+  const keyChip = (clause: "set" | "where"): ReactNode => {
+    const keys = rowKeyAt(place, part.data).filter((key) =>
+      comparisonsIn(own[clause]).every((it) => !isSameName(it.column, key.column)),
+    );
+    const add = (): void =>
+      onApply(setValues({ ...place, part: at }, clause, [...keys, ...own[clause]]));
+    const text = clause === "set" ? keys.map((it) => it.text).join(", ") : printTests(keys);
+    return (
+      keys.length > 0 && (
+        <button type="button" className="editor-slot" translate="no" data-empty onClick={add}>
+          <Icon name="plus" /> {text}
+        </button>
+      )
+    );
+  };
+  const canCheck =
+    check.length === 0 &&
+    isExecuted(place) &&
+    (command === undefined
+      ? verb === "read" && !takesCommand
+      : verb === "read" || verb === "increment");
   const isSlot = ({ slotOf }: Clause): boolean => slotOf?.includes(verb) === true;
   const clauseSlot = (clause: Clause): OpenSlot => ({ kind: "clause", part: at, clause });
+  const defaultOf = ({ attribute }: Clause): ReactNode =>
+    attribute === "onConflict" && isExecuted(place) ? <>stop</> : undefined;
   const isCacheRead = verb === "read" && findBox(board, step.to)?.kind === "cache";
   const isCommon = ({ commonFor, attribute }: Clause): boolean =>
-    commonFor?.includes(verb) === true || (isCacheRead && attribute === "ttl");
+    (commonFor?.includes(verb) === true || (isCacheRead && attribute === "ttl")) &&
+    !(command !== undefined && ["ttl", "guard"].includes(attribute));
   const common = clausesFor(part).filter(
     (clause) => isCommon(clause) && clauses.every((it) => it.clause.attribute !== clause.attribute),
   );
@@ -100,18 +130,47 @@ function PartLines(props: Props & { part: SentencePart; at: number }): ReactElem
     <>
       {at > 0 && <small>and in the same transaction</small>}
       <p>
-        {step.isReply ? "reply with" : slot({ kind: "verb", part: at }, "Verb", shownVerb)}{" "}
-        {step.isReply
-          ? slot({ kind: "status", part: at }, "Status", statusOf(step))
-          : slot({ kind: "target", part: at }, "Target", target)}{" "}
-        {part.verb === "write" && values("set", set)}{" "}
-        {(WITH_WHERE.has(verb) || where.length > 0) && values("where", where)}
+        {command === undefined ? (
+          <>
+            {step.isReply ? "reply with" : slot({ kind: "verb", part: at }, "Verb", shownVerb)}{" "}
+            {step.isReply
+              ? slot({ kind: "status", part: at }, "Status", statusOf(step))
+              : slot({ kind: "target", part: at }, "Target", target)}{" "}
+          </>
+        ) : (
+          <>
+            <CommandSlots {...lines} /> in {slot({ kind: "target", part: at }, "Target", step.to)}
+          </>
+        )}
+        {takesCommand &&
+          command === undefined &&
+          slot({ kind: "command", part: at }, "Command", <>pick its Redis command</>)}
+        {action !== undefined && (
+          <>to {slot({ kind: "action", part: at }, "Action", action || undefined)}</>
+        )}
+        {part.verb === "write" && (hasColumns || set.length > 0) && (
+          <span>
+            set <TestSlots {...lines} clause="set" />
+          </span>
+        )}{" "}
+        {(hasWhere || where.length > 0) && (
+          <span>
+            where {hasWhere && keyChip("where")} <TestSlots {...lines} clause="where" />
+          </span>
+        )}
+        {hasColumns && ["insert", "upsert"].includes(verb) && keyChip("set")}
       </p>
+      {check.length > 0 && (
+        <p>
+          and {slot({ kind: "checkAction", part: at }, "Check", own.checkAction)}{" "}
+          <TestSlots {...lines} clause="check" />
+        </p>
+      )}
       <p>
         {clauses.map(({ clause, text }) => (
           <span key={clause.name}>
             {text === undefined && isSlot(clause) && `${lowerFirst(clause.name)} `}
-            {slot(clauseSlot(clause), clause.name, text)}{" "}
+            {slot(clauseSlot(clause), clause.name, text ?? defaultOf(clause))}{" "}
           </span>
         ))}
       </p>
@@ -119,6 +178,11 @@ function PartLines(props: Props & { part: SentencePart; at: number }): ReactElem
         {(verb === "send" || verb === "relay") && (
           <button type="button" onClick={() => onOpen({ kind: "consumer", part: at })}>
             <Icon name="worker" /> Who takes it
+          </button>
+        )}
+        {canCheck && (
+          <button type="button" onClick={() => onOpen({ kind: "check", part: at })}>
+            <Icon name="plus" /> Stop if …
           </button>
         )}
         {(sentence.parts.length > 1 ? [] : common).map((clause) => (

@@ -1,16 +1,23 @@
 import type { ReactElement, ReactNode } from "react";
+import { findBox } from "../../../../graders/designs/index.ts";
 import {
   type AppliedLine,
   canJoinPrevious,
+  canJoinScript,
   canSwap,
+  isAtomicScript,
+  isExecuted,
   joinPrevious,
+  joinScript,
   lineOf,
   removeTraced,
   splitPart,
+  splitScript,
   type StepPlace,
   swapSteps,
 } from "../../../../graders/editor/index.ts";
 import { Icon, IconButton } from "../../controls/icon.tsx";
+import { useWhiteboard } from "../state/whiteboard.ts";
 import { useEditor } from "./use-editor.ts";
 
 interface Props {
@@ -49,9 +56,28 @@ export function StepTools({ place }: Pick<Props, "place">): ReactElement {
   );
 }
 
-/** Joins a step to the previous one in a transaction, whatever boxes they use, or splits a transaction. */
+/** Joins a step to the previous one in a transaction or, on a cache, in an atomic script. Or splits them again. */
 export function TransactionButton({ place, onApply }: Props): ReactNode {
+  const { edit } = useEditor();
+  const { board } = useWhiteboard();
+  const { diagram, at: step } = place;
   const { parts } = lineOf(place);
+  if (step.frames.some(isAtomicScript))
+    return (
+      <button type="button" onClick={() => edit((text) => splitScript(text, step))}>
+        Split the atomic script
+      </button>
+    );
+  if (
+    isExecuted(place) &&
+    findBox(board, step.to)?.kind === "cache" &&
+    canJoinScript(diagram, step)
+  )
+    return (
+      <button type="button" onClick={() => edit((text) => joinScript(text, diagram, step))}>
+        <Icon name="up" /> One atomic script with the previous step
+      </button>
+    );
   if (parts.length > 1)
     return (
       <button

@@ -1,105 +1,149 @@
 import { type ReactElement, useState } from "react";
-import { type ColumnValue, isSameName, UNKNOWN_VALUE } from "../../../../graders/designs/index.ts";
+import { isSameName } from "../../../../graders/designs/index.ts";
 import {
   type AppliedLine,
   columnChoices,
-  readColumnValue,
+  type Comparison,
+  comparisonsIn,
+  OPERATORS,
+  pickedComparison,
+  rowKeyAt,
   type SentencePart,
+  setCheck,
   setValues,
   type StepPlace,
+  type Test,
+  typedComparison,
+  valueChoices,
+  withTest,
 } from "../../../../graders/editor/index.ts";
 import { Icon } from "../../controls/icon.tsx";
-import { comparisonText, valueText } from "../steps/step-list.tsx";
-import { Chip, Entry, Option } from "./choices.tsx";
+import { Chip, Entry, ValueChips } from "./choices.tsx";
+import type { OpenSlot, ValueSlot } from "./open-slot.ts";
 import { Picker } from "./picker.tsx";
 
 interface Props {
   readonly place: StepPlace;
   readonly own: SentencePart;
-  readonly attribute: "set" | "where";
-  /** The index of the value to replace. If undefined, a value is added. */
-  readonly index: number | undefined;
-  readonly onApply: (applied: AppliedLine) => void;
-  readonly onClose: () => void;
+  readonly slot: ValueSlot;
+  readonly onOpen: (slot: OpenSlot | undefined) => void;
+  readonly onApply: (applied: AppliedLine, next?: OpenSlot) => void;
 }
 
-const NOT_A_VALUE =
-  "Type a column, “=” and one value. For anything else, type the whole step below.";
+const NOT_A_VALUE = "Type one value, or a column, “=” and one value.";
+const TITLES = { set: "Set a column", where: "Only rows where", check: "Check what was read" };
 
-/** Picks a column and its value at once, from the step's table and the values that the design already uses. */
-export function ValuePicker({
-  place,
-  own,
-  attribute,
-  index,
-  onApply,
-  onClose,
-}: Props): ReactElement {
-  const [typedColumn, setTypedColumn] = useState<string>();
-  const values = own[attribute];
-  const old = values[index ?? -1];
-  const choose = (value: ColumnValue): undefined => {
-    const others = values.filter((it) => it === old || !isSameName(it.column, value.column));
-    const next = old ? others.map((it) => (it === old ? value : it)) : [...others, value];
-    onApply(setValues(place, attribute, next));
+/** Picks the column, the operator and the value of one assignment or comparison. The value completes it. */
+export function ValuePicker({ place, own, slot, onOpen, onApply }: Props): ReactElement {
+  const { kind: clause, index, joint } = slot;
+  const tests: readonly Test[] = own[clause];
+  const all = comparisonsIn(tests);
+  const beside = all[index ?? -1];
+  const old = joint === undefined ? beside : undefined;
+  const columns = columnChoices(place, clause);
+  const keys = rowKeyAt(place, own.part.data);
+  const isTaken = (name: string): boolean =>
+    [...(own.verb === "insert" ? [] : keys), ...all].some((it) => isSameName(it.column, name));
+  const firstColumn = beside?.column || columns.find((it) => !isTaken(it)) || columns[0];
+  const [column = "", setColumn] = useState(firstColumn);
+  const [operator, setOperator] = useState(old?.operator || "=");
+
+  const store = (changed: readonly Test[], next?: OpenSlot): void =>
+    onApply(
+      clause === "check"
+        ? setCheck(place, own.checkAction, changed)
+        : setValues(place, clause, changed),
+      next,
+    );
+  const choose = (picked: Comparison, staysOpen: boolean): undefined => {
+    const replaced =
+      old ??
+      (clause === "set" ? all.find((it) => isSameName(it.column, picked.column)) : undefined);
+    const others = tests.filter(
+      (it) => clause !== "set" || it === replaced || !isSameName(columnOf(it), picked.column),
+    );
+    const changed =
+      beside && joint
+        ? withTest(tests, beside, { joint, tests: [beside, picked] })
+        : replaced
+          ? withTest(others, replaced, picked)
+          : [...tests, picked];
+    // After an assignment, offer the next one. After a comparison, offer to join another to it.
+    const at = comparisonsIn(changed).indexOf(picked);
+    const next = { kind: clause, part: slot.part, ...((clause !== "set" || old) && { index: at }) };
+    store(changed, staysOpen ? next : undefined);
   };
   const chooseTyped = (typed: string): string | undefined => {
-    const value = readColumnValue(typed);
-    return value === undefined ? NOT_A_VALUE : choose(value);
+    const whole = typedComparison(place, clause, typed);
+    const picked = whole ?? typedComparison(place, clause, typed, { column, operator });
+    return picked === undefined ? NOT_A_VALUE : choose(picked, whole === undefined);
   };
-  const title = attribute === "set" ? "Set a column" : "Only rows with this value";
+  const change = (name: string, sign: string): void => {
+    setColumn(name);
+    setOperator(sign);
+    // An existing comparison takes a new operator at once. A new column needs a new value too.
+    if (old?.column === name && old.operator !== sign)
+      choose(pickedComparison(clause, name, sign, old.value), true);
+  };
+  const title = beside && joint ? `${beside.text} ${joint} …` : (old?.text ?? TITLES[clause]);
   return (
-    <Picker title={title} onClose={onClose}>
-      <Entry
-        isFirst
-        label="Column and value"
-        placeholder="Type column = value"
-        onEnter={chooseTyped}
-      />
-      {[...columnChoices(place.text, own.part.data)].map(([column, constants]) => (
-        <div key={column} className="editor-chips editor-column" role="group" aria-label={column}>
-          <b translate="no">{column}</b>
-          {[...constants, UNKNOWN_VALUE].map((value) => (
-            <Chip
-              key={value}
-              label={comparisonText({ column, value })}
-              isChosen={old?.column === column && old.value === value}
-              onClick={() => choose({ column, value })}
-            >
-              {valueText(value)}
+    <Picker title={title} onClose={() => onOpen(undefined)}>
+      {old && (
+        <div className="editor-chips">
+          {(clause === "set" ? [] : (["and", "or"] as const)).map((it) => (
+            <Chip key={it} onClick={() => onOpen({ ...slot, joint: it })}>
+              <Icon name="plus" /> {it} …
             </Chip>
           ))}
-          {typedColumn === column ? (
-            <span ref={(span) => span?.querySelector("input")?.focus()}>
-              <Entry
-                label={`Value of ${column}`}
-                placeholder="value"
-                onEnter={(typed) => chooseTyped(`${column} = ${typed}`)}
-              />
-            </span>
-          ) : (
-            <Chip label={`New value of ${column}`} onClick={() => setTypedColumn(column)}>
-              <Icon name="plus" />
-            </Chip>
-          )}
+          <Chip
+            label={`Remove “${old.text}”`}
+            onClick={() => store(withTest(tests, old, undefined))}
+          >
+            <Icon name="trash" /> Remove
+          </Chip>
         </div>
-      ))}
-      <small className="soft">? is a value that the request has, such as an ID.</small>
-      {old && (
-        <Option
-          icon="trash"
-          text={`Remove “${comparisonText(old)}”`}
-          onClick={() =>
-            onApply(
-              setValues(
-                place,
-                attribute,
-                values.filter((it) => it !== old),
-              ),
-            )
-          }
-        />
       )}
+      <div className="editor-chips editor-row" role="group" aria-label="Column">
+        <b>Column</b>
+        {columns.map((it) => (
+          <Chip key={it} isChosen={isSameName(it, column)} onClick={() => change(it, operator)}>
+            {it}
+          </Chip>
+        ))}
+      </div>
+      {clause !== "set" && (
+        <div className="editor-chips editor-row" role="group" aria-label="Operator">
+          <b>Is</b>
+          {OPERATORS.map((it) => (
+            <Chip key={it} isChosen={it === signOf(operator)} onClick={() => change(column, it)}>
+              {it}
+            </Chip>
+          ))}
+        </div>
+      )}
+      <div className="editor-chips editor-row" role="group" aria-label="Value">
+        <b>Value</b>
+        <Entry
+          isFirst
+          label="Column and value"
+          placeholder={column === "" ? "column = value" : "Type a value"}
+          onEnter={chooseTyped}
+        />
+        <ValueChips
+          choices={column === "" ? [] : valueChoices(place, clause, column)}
+          chosen={old?.column === column ? [old.value] : []}
+          onPick={(value) => choose(pickedComparison(clause, column, operator, value), true)}
+        />
+      </div>
     </Picker>
   );
+}
+
+function columnOf(test: Test): string {
+  return "column" in test ? test.column : "";
+}
+
+/** The operator's chip. `is null` and `in` are equalities. */
+function signOf(operator: string): string {
+  return OPERATORS.includes(operator) ? operator : operator.includes("not") ? "!=" : "=";
 }

@@ -1,13 +1,17 @@
 import { type ReactElement, type ReactNode, useEffect, useRef, useState } from "react";
 import {
-  type ColumnValue,
   type Diagram,
   findBox,
   type BoardStep,
   unescaped,
-  UNKNOWN_VALUE,
 } from "../../../../graders/designs/index.ts";
-import { sentenceOf, type StepPlace } from "../../../../graders/editor/index.ts";
+import {
+  checksBelow,
+  isAtomicScript,
+  printTests,
+  sentenceOf,
+  type StepPlace,
+} from "../../../../graders/editor/index.ts";
 import { isSameLink } from "../layout/link.ts";
 import { useWhiteboard, type Whiteboard } from "../state/whiteboard.ts";
 import { listSteps } from "./listed-steps.ts";
@@ -83,6 +87,8 @@ export function StepList(props: Props): ReactNode {
       >
         <i>{number ?? "·"}</i>{" "}
         <StepWords place={{ text: sheet.text, subject, diagram, at: step }} />{" "}
+        <Details texts={checksBelow(sheet.text.split("\n"), step.line)} />
+        <Details texts={[step.frames.some(isAtomicScript) && "in one atomic script"]} />
         <Repeats count={repeatsOf(graded, diagram, step)} />
         {markOf(step)?.tag && <em>{markOf(step)?.tag}</em>}
       </button>
@@ -106,6 +112,22 @@ export function StepList(props: Props): ReactNode {
         )}
       </div>
     </div>
+  );
+}
+
+function Details({
+  texts,
+}: {
+  readonly texts: readonly (string | false | undefined)[];
+}): ReactNode {
+  const text = texts.filter(Boolean).join(", ");
+  return (
+    text !== "" && (
+      <span className="step-details" translate="no">
+        {" "}
+        {text}
+      </span>
+    )
   );
 }
 
@@ -134,7 +156,7 @@ function StepWords({ place }: { readonly place: StepPlace }): ReactElement {
   const { parts } = sentenceOf(place);
   const { from, to, text } = place.at;
   if (parts.length === 0) return <span translate="no">{unescaped(text)}</span>;
-  const words = parts.map(({ part, shownVerb: verb, code, set, where, clauses }, at) => {
+  const words = parts.map(({ part, shownVerb: verb, code, set, where, clauses, action }, at) => {
     if (code !== undefined)
       return (
         code.text !== "" && (
@@ -142,18 +164,18 @@ function StepWords({ place }: { readonly place: StepPlace }): ReactElement {
             {at > 0 && " + "}
             <b>{code.text}</b>
             {at === 0 && <span className="soft"> in {to}</span>}
-            {code.clauses.length > 0 && (
-              <span className="step-details"> {code.clauses.join(", ")}</span>
-            )}
+            <Details texts={[...code.clauses, part.check]} />
           </span>
         )
       );
     const hasTable = part.data !== "" && verb !== "call";
     const details = [
-      set.length > 0 && `set ${set.map(comparisonText).join(", ")}`,
-      where.length > 0 && `where ${where.map(comparisonText).join(" and ")}`,
+      action,
+      set.length > 0 && `set ${set.map((it) => it.text).join(", ")}`,
+      where.length > 0 && `where ${printTests(where)}`,
       ...clauses.map((it) => it.text),
-    ].filter(Boolean);
+      part.check,
+    ];
     const box = from === to && findBox(board, to) ? "its memory" : to;
     return (
       <span key={at}>
@@ -161,22 +183,11 @@ function StepWords({ place }: { readonly place: StepPlace }): ReactElement {
         {verb} {!hasTable && `${PREPOSITIONS[verb] ?? "to"} `}
         <b>{hasTable ? part.data : to}</b>
         {hasTable && at === 0 && verb !== "work" && <span className="soft"> in {box}</span>}
-        {details.length > 0 && <span className="step-details"> {details.join(", ")}</span>}
+        <Details texts={details} />
       </span>
     );
   });
   return <span translate="no">{words}</span>;
-}
-
-export function comparisonText({ column, value }: ColumnValue): string {
-  return `${column} = ${valueText(value)}`;
-}
-
-/** Formats a constant as an SQL literal. */
-export function valueText(value: string): string {
-  return value === UNKNOWN_VALUE || /^(?:-?[\d.]+|true|false|null)$/.test(value)
-    ? value
-    : `'${value}'`;
 }
 
 /**

@@ -1,7 +1,8 @@
 import type { Attributes } from "../../problem/attributes.ts";
 import { takeAllClauses, takeClauses } from "../phrases/take-clauses.ts";
 import { printBrackets } from "../reader/brackets.ts";
-import { printPart, takeValues } from "../writer/print-step.ts";
+import { printPart } from "../writer/print-step.ts";
+import { takeValues } from "../writer/print-values.ts";
 import { isAccess, verbOf } from "../reader/verb-table.ts";
 import type { MessagePart } from "./step-label.ts";
 

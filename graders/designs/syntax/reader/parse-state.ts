@@ -49,6 +49,8 @@ export class ParseState {
   readonly text: string;
   /** The position of the verb, or else of the first word after an opening condition. */
   headAt = 0;
+  /** The words of the check that follows it. */
+  check: string | undefined;
   readonly #states: ("read" | "ignored" | "ambiguous" | undefined)[] = [];
 
   constructor(text: string) {

@@ -51,6 +51,7 @@ export function partsOf(read: ReadStatement, index: number, around: Surroundings
       index,
       hasOwnVerb,
       ...(statement && { statement }),
+      ...(at === 0 && state.check !== undefined && { check: state.check }),
     };
   });
 }

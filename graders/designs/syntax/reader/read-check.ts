@@ -16,6 +16,7 @@ export function readCheck(statement: ParseState, verb: string, columns: readonly
   const phrase = phraseAt(statement.tokens, start + Number(statement.is(start, ",")), verb);
   if (phrase?.end === end || !isStated(found.check, columns)) return;
   statement.read(start, end);
+  statement.check = statement.text.slice(found.start, found.end).replace(/^[ ,]+/, "");
   if (verb !== "read" && endsWithoutRow(found.check))
     statement.attributes.set("onConflict", "stop");
 }

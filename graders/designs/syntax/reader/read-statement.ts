@@ -1,3 +1,4 @@
+import { PROVIDER_ACTIONS } from "../../model/run.ts";
 import type { TransactionControl } from "../../model/statement.ts";
 import { isSameName } from "../../text/names.ts";
 import { withoutBlockComments } from "../sql/comments.ts";
@@ -15,7 +16,7 @@ import { type ReadVerb, readVerb } from "./read-verb.ts";
 import type { Surroundings } from "./reading.ts";
 import type { WrittenStatement } from "./split-label.ts";
 import { type Span, ParseState } from "./parse-state.ts";
-import { isAccess, PROVIDER_ACTIONS, verbOf } from "./verb-table.ts";
+import { isAccess, verbOf } from "./verb-table.ts";
 
 export interface ReadStatement {
   readonly written: WrittenStatement;
@@ -89,6 +90,7 @@ function readWords(
     statement.markAmbiguous("words", { start: 0, end: statement.tokens.length });
   else readOpeningCondition(statement);
   readBoxNames(statement, around);
+  if (around.kind === "provider") readProviderAction(statement, around);
   const repeatsVerb = isAccess(previous?.operation) && isFurtherData(statement, around);
   const verb: ReadVerb = repeatsVerb
     ? { operation: previous?.operation }
@@ -101,7 +103,6 @@ function readWords(
     readVerbAttributes(statement, verb);
   }
   const role = roleOf(verb, around);
-  if (around.kind === "provider") readProviderAction(statement);
   const likely = data ?? mentionedData(statement, around)[0]?.name ?? onlyData(around)?.name ?? "";
   const clauses = findClauses(statement, role, dataNamed(around, likely)?.columns ?? []);
   data ??= readKnownData(statement, operation, around);
@@ -172,9 +173,11 @@ function readVerbAttributes(statement: ParseState, { word }: ReadVerb): void {
   else if (isCommand) statement.markAmbiguous("words", { start: word.at, end: word.at + 1 });
 }
 
-function readProviderAction(statement: ParseState): void {
+/** Marks a leading action such as `authorize` as read, unless it is a provider's name. */
+function readProviderAction(statement: ParseState, { providers }: Surroundings): void {
   const [first = 0] = statement.openIn();
-  if (PROVIDER_ACTIONS.some((it) => statement.is(first, it))) statement.read(first);
+  const isFirst = (word: string): boolean => statement.is(first, word);
+  if (PROVIDER_ACTIONS.some(isFirst) && !providers.some(isFirst)) statement.read(first);
 }
 
 /** Marks the names of the step's own boxes as read, as in "write links to Postgres" or "API writes links". */

@@ -42,6 +42,8 @@ export interface ReadPart {
   readonly data: string;
   /** What a read or a write says about its rows. */
   readonly statement?: Access | Script;
+  /** The check after its statement, as written: "and stop if status = 'sold'". */
+  readonly check?: string;
   /** The attributes that follow from the statement, the phrases and the brackets. If several set one, the later wins. */
   readonly attributes: ReadonlyMap<string, string>;
   /** The index of this operation's statement in the label. */

@@ -69,9 +69,6 @@ export const VERB_ROWS: readonly Row[] = [
   ["commit", "plain", "commit exec"],
 ];
 
-/** What a call can ask of a payment provider. The call's label starts with it. */
-export const PROVIDER_ACTIONS = ["authorize", "capture", "charge", "void", "refund"] as const;
-
 /**
  * Verbs by lookup key. A Redis command must be spelled exactly, so that "expires" does not
  * match `EXPIRE`. Any other verb is looked up by its stem.

@@ -1,11 +1,11 @@
-import { type ColumnValue, readColumnValues, UNKNOWN_VALUE } from "../../problem/column-values.ts";
+import type { Access, Script } from "../../model/statement.ts";
 import { answerWords } from "../phrases/answer-phrases.ts";
 import { PHRASES, WRITE_VERBS } from "../phrases/phrase-table.ts";
 import { takeAllClauses, takeClauses } from "../phrases/take-clauses.ts";
 import { TIMING } from "../phrases/timing-phrases.ts";
 import { splitAtBrackets } from "../reader/brackets.ts";
 import { PLAIN_CALL } from "./plain-verb.ts";
-import { outlineOf } from "../reader/find-code.ts";
+import { type ConditionPlace, takeValues } from "./print-values.ts";
 import { readLabel } from "../reader/read-label.ts";
 import { attributesOf } from "../reader/statement-attributes.ts";
 import { usualSurroundings } from "../reader/usual-surroundings.ts";
@@ -21,6 +21,9 @@ export interface PrintedPart {
    * enough for the parser to recognize the name.
    */
   readonly isNewData?: boolean;
+  /** The statement that the attributes come from. It has the values that they only know as `?`. */
+  readonly statement?: Access | Script | undefined;
+  readonly check?: string | undefined;
 }
 
 export interface PrintedStep {
@@ -29,14 +32,7 @@ export interface PrintedStep {
   readonly comment?: string;
 }
 
-/**
- * Where to print a free-text condition (the attribute `if`): inside the `where` clause, or
- * as a separate `if "…"` clause.
- */
-type ConditionPlace = "where" | "clause";
-
 const NO_ROW_CHANGED = PHRASES.filter(({ text }) => text.endsWith("if no row changed"));
-const UNQUOTED = /^(?:-?\d+(?:\.\d+)?|true|false|null)$/;
 
 /** Prints a step's label in readable form. Parsing the label gives the same step again. */
 export function printStep({ parts, timing = new Map(), comment = "" }: PrintedStep): string {
@@ -66,8 +62,11 @@ export function printPart(part: PrintedPart, further = ""): string {
   const places: ConditionPlace[] = part.attributes.has("if") ? ["where", "clause"] : ["clause"];
   const place = places.find((it) => readsBack(inWords(part, it, ""), part));
   if (place !== undefined) return inWords(part, place, further);
+  if (part.statement !== undefined) return printPart({ ...part, statement: undefined }, further);
   const answers = [...part.attributes].map((it) => answerWords(...it));
-  return [`${part.verb} ${part.data}`.trim(), ...answers, further].filter(Boolean).join(", ");
+  return [`${part.verb} ${part.data}`.trim(), ...answers, part.check, further]
+    .filter(Boolean)
+    .join(", ");
 }
 
 /**
@@ -93,11 +92,13 @@ function inWords(part: PrintedPart, place: ConditionPlace, further: string): str
   const { verb, data } = part;
   const left = new Map(part.attributes);
   const operation = [takeVerb(part, left), data].filter(Boolean);
-  const values = isAccess(verb) ? takeValues(verb, left, place) : [];
+  const values = isAccess(verb) ? takeValues(verb, left, place, part.statement) : [];
+  // `retry if no row changed` already says what follows a conflict.
+  if (/\brows?\b/.test(part.check ?? "")) left.delete("onConflict");
   const clauses = takeOthers(left, part.attributes);
   const start = [...operation, ...values].join(" ");
   const separator = values.length > 0 || clauses.length === 0 ? ", " : " ";
-  const words = [start, [...clauses, further].filter(Boolean).join(", ")]
+  const words = [start, [...clauses, part.check, further].filter(Boolean).join(", ")]
     .filter(Boolean)
     .join(separator);
   return start === "" ? words.replace(/^and /, "") : words;
@@ -114,38 +115,6 @@ function takeVerb({ verb, isNewData = false }: PrintedPart, left: Map<string, st
   const isAbsent = modeVerb === "insert" && left.get("guard") === "unique" && !left.has("column");
   if (!isAbsent) left.delete("mode");
   return modeVerb;
-}
-
-/** Returns the `set` and `where` clauses, and removes their attributes from `left`. */
-export function takeValues(
-  verb: string,
-  left: Map<string, string>,
-  place: ConditionPlace,
-): string[] {
-  const assigned = verb === "write" ? readColumnValues(left.get("set")) : [];
-  const conditions = readColumnValues(left.get("where")).map((it) => printComparison(it, "is"));
-  if (assigned.length > 0) left.delete("set");
-  if (conditions.length > 0) left.delete("where");
-  if (place === "where") {
-    const condition = left.get("if") ?? "";
-    const needsParentheses = conditions.length > 0 && / or /.test(outlineOf(condition));
-    conditions.push(needsParentheses ? `(${condition})` : condition);
-    const implied = left.get("guard") === "state" ? ["if", "guard", "column"] : ["if"];
-    for (const name of implied) left.delete(name);
-  }
-  return [
-    ...(assigned.length > 0
-      ? [`set ${assigned.map((it) => printComparison(it, "=")).join(", ")}`]
-      : []),
-    ...(conditions.length > 0 ? [`where ${conditions.join(" and ")}`] : []),
-  ];
-}
-
-export function printComparison({ column, value }: ColumnValue, beforeNull: string): string {
-  if (value === "null") return `${column} ${beforeNull} null`;
-  return value === UNKNOWN_VALUE || UNQUOTED.test(value)
-    ? `${column} = ${value}`
-    : `${column} = '${value}'`;
 }
 
 function readsBack(label: string, { verb, data, attributes, isNewData }: PrintedPart): boolean {

@@ -1,56 +1,71 @@
-import type { ColumnValue } from "../../problem/column-values.ts";
-import { isSameName } from "../../text/names.ts";
 import { outlineOf } from "../reader/find-code.ts";
-import { printComparison } from "./print-step.ts";
+import { type Range, spliced } from "./label-ranges.ts";
+import {
+  type Comparison,
+  comparisonOf,
+  comparisonsIn,
+  printTests,
+  readComparison,
+  readTests,
+  splitOutside,
+  type Test,
+} from "./written-tests.ts";
 
-const CLAUSES = {
-  set: {
-    end: /\s+(?:where|from|returning|order|limit)\b|$/i,
-    separator: /\s*,\s*/g,
-    joint: ", ",
-  },
-  where: {
-    end: /\s+(?:group|having|order|limit|offset|returning|for|lock)\b|$/i,
-    separator: /\s+and\s+/gi,
-    joint: " and ",
-  },
+/* Reads and changes the `SET`, `VALUES` and `WHERE` of a statement. All its other characters stay. */
+
+export type ValueClause = "set" | "where";
+
+/** What can follow each clause. `IF` is CQL's condition. */
+const ENDS = {
+  set: /\s+(?:where|(?<!distinct )from|returning|order|limit|if|on conflict|on duplicate)\b|$/i,
+  where: /\s+(?:group|having|order|limit|offset|returning|for|lock|union|if|on conflict)\b|$/i,
 };
-/** Matches an assignment or an equality, and captures its column. */
-const COLUMN_AND_VALUE = /^(?:\w+\.)?"?(\w+)"?\s*(?:=|is\s+(?!not\b|distinct\b))/i;
+/** Matches the outline of an insert of one row, and captures its columns and its values. */
+const INSERTED = /^(?:insert|replace|upsert) [^(]*\((_*)\) ?values ?\((_*)\)(?! ?,)/di;
 
-/**
- * Changes the column values in a SQL statement's `SET` or `WHERE`. Its other assignments and conditions keep their
- * text, such as `stock = stock - 1` and `held_until < now()`.
- */
-export function withValues(
-  sql: string,
-  keyword: "set" | "where",
-  old: readonly ColumnValue[],
-  now: readonly ColumnValue[],
-): string {
-  const { end, separator, joint } = CLAUSES[keyword];
-  const inCase = (word: string): string => (/^[A-Z]{2}/.test(sql) ? word.toUpperCase() : word);
+export function assignmentsIn(sql: string): Comparison[] {
+  const lists = insertedLists(sql)?.map((it) => splitOutside(textAt(sql, it), /,/g));
+  if (lists === undefined)
+    return splitOutside(textAt(sql, clauseIn(sql, "set")), /,/g).map(readComparison);
+  const [columns = [], values = []] = lists;
+  return columns.map((column, at) => comparisonOf(column, "=", values[at] ?? "?"));
+}
+
+export function testsIn(sql: string): readonly Test[] {
+  return readTests(textAt(sql, clauseIn(sql, "where")));
+}
+
+export function withValues(sql: string, keyword: ValueClause, tests: readonly Test[]): string {
+  const items = comparisonsIn(tests);
+  const [columns, values] = (keyword === "set" && insertedLists(sql)) || [];
+  if (columns !== undefined && values !== undefined) {
+    if (items.length === 0)
+      return sql.slice(0, columns.start - 1).trim() + sql.slice(values.end + 1);
+    const withRow = spliced(sql, values, items.map((it) => it.value).join(", "));
+    return spliced(withRow, columns, items.map((it) => it.column).join(", "));
+  }
+  const isInCapitals = /^[A-Z]{2}/.test(sql);
+  const list =
+    keyword === "set" ? items.map((it) => it.text).join(", ") : printTests(tests, isInCapitals);
+  const { head, end } = clauseIn(sql, keyword);
+  const clause = ` ${isInCapitals ? keyword.toUpperCase() : keyword} ${list}`;
+  return spliced(sql, { start: head, end }, list === "" ? "" : clause);
+}
+
+/** Where a clause stands, or would stand. `head` is the offset of the space before its keyword. */
+function clauseIn(sql: string, keyword: ValueClause): Range & { readonly head: number } {
   const outline = outlineOf(sql);
-  const head = new RegExp(String.raw`\s+${keyword}\s+`, "i").exec(outline);
-  const start = head === null ? outline.search(end) : head.index + head[0].length;
-  const stop = start + outline.slice(start).search(end);
-  const cuts = [...outline.slice(start, stop).matchAll(separator)];
-  const starts = [0, ...cuts.map((it) => it.index + it[0].length)];
-  const clause = sql.slice(start, stop);
-  const isDisjunction = /\sor\s/i.test(outline.slice(start, stop));
-  const items = isDisjunction
-    ? [`(${clause})`]
-    : starts.map((it, at) => clause.slice(it, cuts[at]?.index));
+  const found = new RegExp(String.raw`\s+${keyword}\s+`, "i").exec(outline);
+  const head = found?.index ?? outline.search(ENDS[keyword]);
+  const start = head + (found?.[0].length ?? 0);
+  return { head, start, end: start + outline.slice(start).search(ENDS[keyword]) };
+}
 
-  const print = (it: ColumnValue): string => printComparison(it, keyword === "set" ? "=" : "is");
-  const find = (values: readonly ColumnValue[], name = ""): ColumnValue | undefined =>
-    values.find(({ column }) => isSameName(column, name));
-  const kept = items.flatMap((item) => {
-    const [before, after] = [old, now].map((it) => find(it, COLUMN_AND_VALUE.exec(item)?.[1]));
-    if (before === undefined || before.value === after?.value) return item || [];
-    return after === undefined ? [] : print(after);
-  });
-  const all = [...kept, ...now.filter(({ column }) => !find(old, column)).map(print)];
-  const text = all.length === 0 ? "" : ` ${inCase(keyword)} ${all.join(inCase(joint))}`;
-  return sql.slice(0, head?.index ?? start) + text + sql.slice(stop);
+function insertedLists(sql: string): Range[] | undefined {
+  const lists = INSERTED.exec(outlineOf(sql))?.indices?.slice(1);
+  return lists?.map(([start, end] = [0, 0]) => ({ start, end }));
+}
+
+function textAt(sql: string, { start, end }: Range): string {
+  return sql.slice(start, end);
 }

@@ -9,7 +9,7 @@ import {
 } from "../../../designs/syntax/board/read-board.ts";
 import { lineOf, readableLabel, readingAt } from "../../../editor/line/step-line.ts";
 import type { StepPlace } from "../../../editor/line/write-label.ts";
-import { takeValues } from "../../../designs/syntax/writer/print-step.ts";
+import { takeValues } from "../../../designs/syntax/writer/print-values.ts";
 import { unescaped } from "../../../designs/syntax/reader/unescaped.ts";
 import type { System } from "../../../designs/problem/system.ts";
 import { meaningfulWords } from "../../../designs/text/filler-words.ts";
@@ -109,10 +109,11 @@ function ownCase(place: StepPlace): string {
 }
 
 function partWords({ part, shownVerb: verb, code, clauses }: SentencePart): string {
-  if (code !== undefined) return [code.text, ...code.clauses].join(", ");
-  const values = takeValues(part.verb, new Map(part.attributes), "clause");
+  const check = part.check ?? [];
+  if (code !== undefined) return [code.text, code.clauses, check].flat().join(", ");
+  const values = takeValues(part.verb, new Map(part.attributes), "clause", part.statement);
   const operation = [verb, verb === "call" ? "" : part.data, ...values].filter(Boolean).join(" ");
-  return [operation, ...clauses.flatMap(({ text }) => text ?? [])].join(", ");
+  return [operation, clauses.flatMap(({ text }) => text ?? []), check].flat().join(", ");
 }
 
 function placeOf(
