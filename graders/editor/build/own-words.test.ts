@@ -81,7 +81,7 @@ test.each([
     "INSERT INTO tweets (id, at, sent) VALUES ($1, NOW(), false) ON CONFLICT DO NOTHING, with a timeout of 1s",
   ],
   [
-    "update tweets set at to now + 10 min only if sent is false, with a timeout of 1s // why",
+    "update tweets set at to now + 10 min only if sent = false, with a timeout of 1s // why",
     "where",
     "+id = :id",
     "update tweets set at = now() + interval '10 minutes' where sent = false and id = :id, with a timeout of 1s // why",

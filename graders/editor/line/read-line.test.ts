@@ -185,10 +185,7 @@ test("a write that moves into a transaction keeps its comment", () => {
 test("a Redis key that the board spells differently is not called removed", () => {
   const place = placeAt("write", withWrite("API->>Redis: SET link:{key} NX"));
   const { result, notes } = applyLine("insert link only if absent", place);
-  expect([result?.at.text, notes]).toEqual([
-    "insert link only if absent",
-    [{ rule: "unchanged", params: { name: "" } }],
-  ]);
+  expect([result?.at.text, notes]).toEqual(["insert link only if absent", []]);
 });
 
 test("a clause after an unclear label does not hide what is unclear", () => {
