@@ -93,7 +93,7 @@ test("the editor stays open if a picker refuses what is typed", () => {
   click("update urls in DB");
   fill("Column and value", "status > 1");
   click("Done");
-  expect(textOf(".editor-entry p")).toContain("type the whole step below");
+  expect(textOf(".editor-entry p")).toContain("Type one value");
   fill("Column and value", "status = busy");
   press("Enter", { ctrlKey: true });
   expect(saved()).toContain("set status = 'busy'");

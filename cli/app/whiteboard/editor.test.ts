@@ -29,7 +29,7 @@ test("picks and the line are one step, and each updates the other", () => {
 
   fill("Step", "UPDATE urls SET status = 'gone' WHERE status = 'busy'");
   press("Enter");
-  expect(textOf(".editor-sentence")).toMatch(/set status = 'gone' +where status = 'busy'/);
+  expect(textOf(".editor-sentence")).toMatch(/set status = 'gone' +where +status = 'busy'/);
   expect(textOf(".editor-sentence")).not.toContain("owner");
 });
 
