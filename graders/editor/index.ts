@@ -85,7 +85,7 @@ export {
   SET_CONDITIONS,
   toggledKey,
 } from "./build/redis-choices.ts";
-export { isExecuted, rowKeyAt } from "./build/request-values.ts";
+export { inputsAt, isExecuted, rowKeyAt } from "./build/request-values.ts";
 export { ACTION_MEANINGS, CHECK_ACTIONS } from "./build/statement-slots.ts";
 export {
   columnChoices,

@@ -47,7 +47,10 @@ export function actionIn(label: string): string {
 }
 
 export function slotsOf(step: Pick<BoardStep, "text">, part: ReadPart): StatementSlots {
-  const [, action = "stop if", test = ""] = /^\w+ (\w+ \w+) (.+)/.exec(part.check ?? "") ?? [];
+  // A key may be missing, and `result != :userId` is not true for a missing one.
+  const usual =
+    part.statement?.kind === "access" && part.statement.command ? "stop unless" : "stop if";
+  const [, action = usual, test = ""] = /^\w+ (\w+ \w+) (.+)/.exec(part.check ?? "") ?? [];
   const check = { check: readTests(test), checkAction: action.toLowerCase() };
   const empty = { set: [], where: [], command: undefined, ...check };
   const { statement, verb } = part;

@@ -8,8 +8,11 @@ import {
   comparisonsIn,
   readComparison,
   readTests,
+  splitOutside,
+  type Test,
 } from "../../designs/syntax/writer/written-tests.ts";
 import { findName, isSameName } from "../../designs/text/names.ts";
+import { checksBelow } from "../edit/step-checks.ts";
 import { columnsOf } from "../line/own-names.ts";
 import { readingAt } from "../line/step-line.ts";
 import type { StepPlace } from "../line/write-label.ts";
@@ -28,6 +31,7 @@ export interface ValueChoice {
 export const OPERATORS: readonly string[] = ["=", "!=", "<", "<=", ">", ">="];
 
 const CONSTANT = /^(?:'.*'|-?[\d.]+|true|false)$/i;
+const STARTING_ROW = /start: ?(\w+) ?\((.*)\)/gi;
 const WORD = /^[\p{L}_][\p{L}\p{M}\p{N}_-]*$/u;
 
 /** The names that can stand on the left: the table's columns, or the reply of a Redis command. */
@@ -40,7 +44,7 @@ export function columnChoices(place: StepPlace, clause: TestClause): string[] {
   return [...new Set([...own, ...used.filter((it) => it !== "" && !findName(own, it))])];
 }
 
-/** The values for a column: its constants in the design, the request's values, the time, and NULL. */
+/** The values for a column: its constants in the design, the time, NULL, and the request's values. */
 export function valueChoices(place: StepPlace, clause: TestClause, column: string): ValueChoice[] {
   const inputs = inputsAt(place);
   const named = [...inputs, ...valuesReadBefore(place)].filter(
@@ -53,15 +57,15 @@ export function valueChoices(place: StepPlace, clause: TestClause, column: strin
   const steps = clause === "set" ? [`${column} + 1`, `${column} - 1`] : [];
   return [
     ...constantsOf(place, column).map((text) => ({ text })),
+    { text: "now()" },
+    ...times,
+    { text: "null", meaning: "empty" },
     ...named.map(({ name, meaning, kind }) => ({
       text: kind === "list" ? `(:${name})` : `:${name}`,
       meaning,
     })),
     ...(inputs.length === 0 ? [{ text: "?", meaning: "a value that the request has" }] : []),
-    { text: "now()" },
-    ...times,
     ...steps.map((text) => ({ text })),
-    { text: "null", meaning: "empty" },
   ];
 }
 
@@ -73,19 +77,35 @@ function constantsOf(place: StepPlace, column: string): string[] {
   const listed = /'|\||enum/i.test(definition)
     ? (definition.replace(/enum/i, "").match(/'[^']*'|(?<=[(|,] ?)\w+|\w+(?= ?\|)/g) ?? [])
     : [];
-  const used = readBoard(place.text)
-    .diagrams.flatMap(({ steps }) => steps)
-    .flatMap((step) =>
-      step.reading.parts.filter((it) => isSameName(it.data, data)).map((it) => slotsOf(step, it)),
-    )
-    .flatMap(({ set, where, check }) => comparisonsIn([...set, ...where, ...check]))
-    .filter((it) => isSameName(it.column, column));
+  const used = comparisonsIn(testsOn(place.text, data)).filter((it) =>
+    isSameName(it.column, column),
+  );
   const all = [
     ...listed.map((it) => (it.startsWith("'") ? it : `'${it}'`)),
     ...(defined?.default ? [inLowercase(defined.default)] : []),
     ...used.map(({ value }) => value),
   ];
   return [...new Set(all.filter((it) => CONSTANT.test(it)))];
+}
+
+/** The assignments, conditions and checks of all steps on a table, and its starting rows. */
+function testsOn(text: string, data: string): Test[] {
+  const lines = text.split("\n");
+  const ofSteps = readBoard(text)
+    .diagrams.flatMap(({ steps }) => steps)
+    .flatMap((step) =>
+      step.reading.parts
+        .filter((it) => isSameName(it.data, data))
+        .flatMap((part) => {
+          const { set, where, check } = slotsOf(step, part);
+          const notes = checksBelow(lines, step.line).map((it) => it.replace(/^\w+ \w+ /, ""));
+          return [...set, ...where, ...check, ...notes.flatMap(readTests)];
+        }),
+    );
+  const ofRows = [...text.matchAll(STARTING_ROW)].flatMap(([, table = "", cells = ""]) =>
+    isSameName(table, data) ? splitOutside(cells, /,/g).map(readComparison) : [],
+  );
+  return [...ofRows, ...ofSteps];
 }
 
 /** Makes a comparison that SQL evaluates as it reads. `= null` is never true, and a list needs `in`. */

@@ -6,6 +6,7 @@ import {
   applyLine,
   type Clause,
   filterClauses,
+  inputsAt,
   lineNotesText,
   lineOf,
   type LinePlace,
@@ -17,7 +18,7 @@ import {
   withoutComment,
 } from "../../../../graders/editor/index.ts";
 import { useTypedText } from "../../controls/unsaved-text.ts";
-import { Chip } from "./choices.tsx";
+import { Chip, ValueChips } from "./choices.tsx";
 import { useEditor } from "./use-editor.ts";
 
 const MAX_LINE_LENGTH = 600;
@@ -33,7 +34,7 @@ interface Props {
   readonly onClause?: (clause: Clause) => void;
 }
 
-/** Edits a step as one line of text. It previews how kata parses the line, and has no autocompletion. */
+/** Edits a step as one line of text. It previews how kata parses the line, and offers the request's inputs after `:`. */
 export function LineField(props: Props): ReactElement {
   const { place, notice, caller, takesFocus, onApply, onClause } = props;
   const id = useId();
@@ -68,14 +69,24 @@ export function LineField(props: Props): ReactElement {
   // Offer no fixes for a `doubt` note: they would be guesses. For an unclear box, the design's boxes are offered.
   const isAmbiguous = applied?.notes[0]?.rule === "doubt";
   const offers = isAmbiguous ? [] : (applied?.offers ?? []);
+  const [begun, prefix = ""] = /(?<=[ (]):(\w*)$/.exec(typed) ?? [];
+  const inputs = inputsAt(place).filter(
+    ({ name }) =>
+      begun !== undefined && name !== prefix && name.toLowerCase().startsWith(prefix.toLowerCase()),
+  );
   const canBeNote = isAmbiguous && typeof at !== "number" && own?.verb !== "";
   return (
     <div className="editor-line">
       <div id={id} role="status">
         {applied ? <Reading applied={applied} /> : notice && <p>{notice}</p>}
       </div>
-      {(clauses.length + offers.length > 0 || canBeNote) && (
+      {(inputs.length + clauses.length + offers.length > 0 || canBeNote) && (
         <div className="editor-chips">
+          <ValueChips
+            choices={inputs.map(({ name, meaning }) => ({ text: `:${name}`, meaning }))}
+            chosen={[]}
+            onPick={(name) => correct(typed.replace(/:\w*$/, name))}
+          />
           {clauses.map((clause) => (
             <Chip
               key={clause.name}

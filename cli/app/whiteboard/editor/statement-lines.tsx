@@ -13,13 +13,16 @@ interface Props {
   readonly own: SentencePart;
   /** The index of the operation in its step. */
   readonly part: number;
+  /** Whether an empty slot says what it adds. */
+  readonly isSpelled: boolean;
   readonly slot: (own: OpenSlot, label: string, text?: ReactNode) => ReactElement;
 }
 
 const ADD_LABELS = { set: "Set a column", where: "Add a condition", check: "Add to the check" };
 
 /** A statement's assignments, its condition or its check, with a slot for each comparison and one to add another. */
-export function TestSlots({ own, part, slot, clause }: Props & { clause: TestClause }): ReactNode {
+export function TestSlots(props: Props & { clause: TestClause }): ReactNode {
+  const { own, part, slot, clause, isSpelled } = props;
   const tests: readonly Test[] = own[clause];
   const all = comparisonsIn(tests);
   const joined = (items: readonly Test[], joint: string, isAlone: boolean): ReactNode =>
@@ -40,7 +43,14 @@ export function TestSlots({ own, part, slot, clause }: Props & { clause: TestCla
   return (
     <>
       {joined(tests, clause === "set" ? "" : "and ", tests.length === 1)}
-      {slot({ kind: clause, part }, ADD_LABELS[clause], <Icon name="plus" />)}
+      {slot(
+        { kind: clause, part },
+        ADD_LABELS[clause],
+        <>
+          <Icon name="plus" />
+          {isSpelled && (clause === "set" ? " column" : " condition")}
+        </>,
+      )}
     </>
   );
 }

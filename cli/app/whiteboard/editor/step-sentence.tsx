@@ -86,7 +86,7 @@ function PartLines(props: Props & { part: SentencePart; at: number }): ReactElem
       {text}
     </Slot>
   );
-  const lines = { own, part: at, slot };
+  const lines = { own, part: at, slot, isSpelled: isExecuted(place) };
   const hasColumns = !takesCommand;
   const hasWhere = hasColumns && WITH_WHERE.has(verb);
   /** One click names the row by the request's inputs. */
@@ -182,7 +182,7 @@ function PartLines(props: Props & { part: SentencePart; at: number }): ReactElem
         )}
         {canCheck && (
           <button type="button" onClick={() => onOpen({ kind: "check", part: at })}>
-            <Icon name="plus" /> Stop if …
+            <Icon name="plus" /> Check: {own.checkAction} …
           </button>
         )}
         {(sentence.parts.length > 1 ? [] : common).map((clause) => (

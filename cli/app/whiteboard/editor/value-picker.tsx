@@ -31,7 +31,6 @@ interface Props {
 }
 
 const NOT_A_VALUE = "Type one value, or a column, “=” and one value.";
-const TITLES = { set: "Set a column", where: "Only rows where", check: "Check what was read" };
 
 /** Picks the column, the operator and the value of one assignment or comparison. The value completes it. */
 export function ValuePicker({ place, own, slot, onOpen, onApply }: Props): ReactElement {
@@ -85,7 +84,12 @@ export function ValuePicker({ place, own, slot, onOpen, onApply }: Props): React
     if (old?.column === name && old.operator !== sign)
       choose(pickedComparison(clause, name, sign, old.value), true);
   };
-  const title = beside && joint ? `${beside.text} ${joint} …` : (old?.text ?? TITLES[clause]);
+  const titles = {
+    set: "Set a column",
+    where: "Only rows where …",
+    check: `Then ${own.checkAction} …`,
+  };
+  const title = beside && joint ? `${beside.text} ${joint} …` : (old?.text ?? titles[clause]);
   return (
     <Picker title={title} onClose={() => onOpen(undefined)}>
       {old && (

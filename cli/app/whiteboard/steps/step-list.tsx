@@ -169,9 +169,9 @@ function StepWords({ place }: { readonly place: StepPlace }): ReactElement {
         )
       );
     const hasTable = part.data !== "" && verb !== "call";
+    const assigned = set.length > 0 && `set ${set.map((it) => it.text).join(", ")}`;
     const details = [
       action,
-      set.length > 0 && `set ${set.map((it) => it.text).join(", ")}`,
       where.length > 0 && `where ${printTests(where)}`,
       ...clauses.map((it) => it.text),
       part.check,
@@ -183,6 +183,7 @@ function StepWords({ place }: { readonly place: StepPlace }): ReactElement {
         {verb} {!hasTable && `${PREPOSITIONS[verb] ?? "to"} `}
         <b>{hasTable ? part.data : to}</b>
         {hasTable && at === 0 && verb !== "work" && <span className="soft"> in {box}</span>}
+        <Details texts={[assigned]} />
         <Details texts={details} />
       </span>
     );
