@@ -205,6 +205,19 @@ export { challengeLine } from "./judge/points/challenge-rulings.ts";
 export { assumedLogic } from "./advice/basis/assumed-logic.ts";
 export { searchTrials, type Trials } from "./advice/basis/search-trials.ts";
 export { withBases } from "./advice/basis/with-bases.ts";
+export type {
+  CodePiece,
+  Comparison,
+  Run,
+  RunOrder,
+  RunStep,
+  Snapshot,
+  StartValue,
+  StepResult,
+  StoredRow,
+  Told,
+} from "./model/run.ts";
+export { scenarioRunsOf, setupEdits } from "./judge/verdict/scenario-runs.ts";
 export { type BlockedRun, blockedRunsOf } from "./advice/blocked-runs.ts";
 export type { FindingReplay } from "./advice/replays.ts";
 

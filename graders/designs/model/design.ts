@@ -3,6 +3,7 @@ import type { BoxKind, Capacity } from "../problem/capacities.ts";
 import type { ColumnValue } from "../problem/column-values.ts";
 import type { Diagnostic } from "../text/diagnostic.ts";
 import type { BoundModel } from "./bound-model.ts";
+import type { Listing, Setup } from "./listing.ts";
 import type { OpenQuestion } from "./open-question.ts";
 import type { OwnNames } from "./own-names.ts";
 import type { Pickable } from "./pickable.ts";
@@ -171,6 +172,8 @@ export interface Partitioning {
 export interface Design {
   readonly boxes: readonly Box[];
   readonly paths: readonly Path[];
+  /** What a scenario executes. Set only if the problem has scenarios. */
+  readonly program?: { readonly listings: readonly Listing[]; readonly setup: Setup };
   /** The letters that are ticked, by question. */
   readonly answers: ReadonlyMap<string, { line: number; letters: readonly string[] }>;
   readonly policy?: StatedPolicy | undefined;

@@ -19,6 +19,8 @@ import { stepsSaidIn } from "./steps/implied-steps.ts";
 import { knownData } from "../syntax/drawing/known-data.ts";
 import { readLabels } from "../syntax/drawing/read-labels.ts";
 import type { PathContext } from "./steps/path-context.ts";
+import { readListing } from "./steps/read-listing.ts";
+import { readSetup } from "../syntax/checks/read-setup.ts";
 import { readPath } from "./steps/read-path.ts";
 import { ignoredText } from "./ignored-text.ts";
 import { matchNames } from "./names/match-names.ts";
@@ -103,6 +105,12 @@ export function readDesign(assignment: Assignment, sheet: Worksheet): Design {
     policy,
     boxes,
     paths,
+    ...(task.scenarioSetup && {
+      program: {
+        listings: diagrams.map((diagram) => readListing(diagram, labels)),
+        setup: readSetup(parts.setup ?? []),
+      },
+    }),
     answers,
     ownNames: { all: names, place: lastRowOf(parts.boxes) },
     keys,

@@ -33,6 +33,7 @@ import { ENTRY_RULE } from "./routing/entry.rule.ts";
 import { HOT_PARTITIONS_RULE } from "./routing/hot-partitions.rule.ts";
 import { MISROUTED_DELIVERIES_RULE } from "./routing/misrouted-deliveries.rule.ts";
 import { UNOWNED_DATA_RULE } from "./routing/unowned-data.rule.ts";
+import { SCENARIOS_RULE } from "./scenarios/scenarios.rule.ts";
 import { LATE_READS_RULE } from "./steps/late-reads.rule.ts";
 import { MISUSED_STORES_RULE } from "./steps/misused-stores.rule.ts";
 import { UNFED_STEPS_RULE } from "./steps/unfed-steps.rule.ts";
@@ -77,6 +78,7 @@ export const RULES = [
   EARLY_MESSAGES_RULE,
   MISUSED_STORES_RULE,
   LONG_IDS_RULE,
+  SCENARIOS_RULE,
   RACES_RULE,
   RETRIES_RULE,
   CRASHES_RULE,

@@ -2,6 +2,8 @@ import type { Headline, HeadlineContext } from "./headline.ts";
 import type { Blueprint, Route } from "../calculate/blueprint.ts";
 import type { Latencies } from "../calculate/latencies.ts";
 import type { Calculation } from "../calculate/calculation.ts";
+import type { Choice } from "../model/choice.ts";
+import type { OpenPoint, ScenarioResult } from "../model/open-point.ts";
 import type { Worksheet } from "../syntax/document/parse-worksheet.ts";
 import type { Condition } from "../problem/condition.ts";
 import type { Skill } from "../problem/skills.ts";
@@ -64,6 +66,14 @@ export type RuleStage =
       /** Simulates the design over time. This is slow, so a verdict after an edit skips it. */
       readonly stage: "incidents";
       readonly check: (calculation: Calculation) => Check[];
+    }
+  | {
+      /** Makes checks from the results of executing the design's statements. */
+      readonly stage: "runs";
+      readonly check: (
+        results: readonly ScenarioResult[],
+        choicesFor: (point: OpenPoint) => Choice[],
+      ) => Check[];
     }
   | {
       /** Compares the design with the reference design or with the rest of the worksheet, once every request works. */

@@ -3,6 +3,7 @@ import type { Challenge } from "../../problem/challenge.ts";
 import { challengesOf } from "../../problem/default-challenges.ts";
 import type { Diagnostic } from "../../text/diagnostic.ts";
 import type { ChallengeVerdict } from "../../judge/challenges/challenge-verdict.ts";
+import { challengeRunsOf } from "../../judge/scenarios/scenario-checks.ts";
 import type { DesignVerdict } from "../../judge/verdict/design-verdict.ts";
 import { assumedLogic } from "./assumed-logic.ts";
 import { calculatedScenarios } from "./calculated-scenarios.ts";
@@ -33,6 +34,17 @@ function withBasis(
   verdict: DesignVerdict,
   trial: Diagnostic | undefined,
 ): ChallengeVerdict {
+  const run = challengeRunsOf(calculation.blueprint).find(
+    (it) => it.result.challenge === result.id,
+  )?.result;
+  if (run?.state === "passed") {
+    const params = {
+      scenarios: run.scenarios,
+      interleavings: run.interleavings,
+      jobsLeftOut: run.jobsLeftOut,
+    };
+    return { ...result, basis: "replayed", tried: [{ rule: "tried-scenarios", params }] };
+  }
   const scenarios = calculatedScenarios(challenge, calculation, verdict);
   const tried = trial === undefined ? [] : [trial];
   if (scenarios.length > 0) tried.push({ rule: "tried-calculations", params: { scenarios } });

@@ -14,6 +14,8 @@ export const CHALLENGE_PARTS: readonly DescribedPart[] = [
     explanation: "Two or three sentences for somebody who is stuck: why it breaks, and the idea.",
     techniques: "The names of the usual solutions: `conditional write`.",
     tradeOff: "What the usual solution costs.",
+    scenarios:
+      "The tests that execute a design's statements. If it has any, only a run passes the challenge. They need `scenarioSetup`.",
     untestable: "Why no rule can test it. A pass then reads “For you to explain”.",
     followUp: "What an interviewer would ask next.",
     stage: "The ID of the walk-through's stage that teaches it.",

@@ -1,6 +1,7 @@
 import { Claim, Data, HotKey, Regions, ShardKey, Work } from "../../problem/design-parts.ts";
 import { type DescribedPart, part } from "./part.ts";
 import { CHALLENGE_PARTS } from "./challenge-keys.ts";
+import { SCENARIO_PARTS } from "./scenario-keys.ts";
 import { TIMED_WORK_PARTS } from "./timed-work-keys.ts";
 import { WrittenDesign } from "./written-definition.ts";
 import { Guarantee } from "../../problem/guarantee.ts";
@@ -16,6 +17,7 @@ export const DESIGN_PARTS: readonly DescribedPart[] = [
       "The requests that hold the hard part. A timed interview and a pass ask only for these, and the others earn points if they are drawn. By default, all are core requests.",
     promises:
       "Everything that the problem's text asks of a design, one guarantee at a time. A verdict lists the guarantees that kata does not check, and those of the requests that a design leaves out.",
+    scenarioSetup: "The inputs and the starting state that the challenges' scenarios share.",
     challenges:
       "The problem's five to seven hard parts, each of which gets a state in the verdict. Without them, kata uses a general list.",
     headlines:
@@ -97,6 +99,7 @@ export const DESIGN_PARTS: readonly DescribedPart[] = [
     unless: "Conditions under which the lease ends in another way. One of them is enough.",
   }),
   ...CHALLENGE_PARTS,
+  ...SCENARIO_PARTS,
   ...TIMED_WORK_PARTS,
   part("Needed store", Data.shape.needs.unwrap(), {
     kinds: 'The only kinds of box that can serve the data: `["search"]`.',

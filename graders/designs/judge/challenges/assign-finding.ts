@@ -39,6 +39,8 @@ export function assignFinding(
   check: string,
   finding: DraftFinding,
 ): Assignment | undefined {
+  const own = challengesOf(calculation.blueprint.task).find(({ id }) => check === `run.${id}`);
+  if (own !== undefined) return { challenge: own, isNamed: true };
   const breaks = finding.assumes?.breaks;
   if (breaks !== undefined) return assignFinding(calculation, breaks.check, breaks);
   // Unlisted data, such as a users table, may be filled by another system, so match only coverage with `data`.

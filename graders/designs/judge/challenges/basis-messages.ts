@@ -40,6 +40,17 @@ const PROTECTIONS: Readonly<Record<Protection, string>> = {
 
 /** Messages that say how kata tested a passed challenge, or why it could not. */
 export const BASES = {
+  "tried-scenarios": (p: {
+    scenarios: number;
+    interleavings: number;
+    jobsLeftOut: readonly string[];
+  }): Message => ({
+    what: `Ran: your statements in ${p.scenarios} scenarios, in all ${p.interleavings} interleavings.`,
+    why:
+      p.jobsLeftOut.length === 0
+        ? undefined
+        : `The steps of ${p.jobsLeftOut.join(" and ")} were checked by rules, but not run.`,
+  }),
   "tried-replays": (p: { runs: readonly TriedRun[] }): Message => ({
     what: `Checked: a safeguard is stated in case ${clauses(p.runs.map(runText), ", or ")}.`,
   }),

@@ -105,7 +105,9 @@ function whyNotRun(challenge: Challenge, evidence: Evidence): Diagnostic | undef
   );
   const labels = leftOut.map((id) => task.requests[id]?.label ?? id);
   if (labels.length > 0) return { rule: "challenge-left-out", params: { labels } };
-  if (!isComputed) return { rule: "challenge-waits-for-requests" };
+  const hasNotRun =
+    challenge.scenarios !== undefined && checks.every(({ id }) => id !== `run.${challenge.id}`);
+  if (!isComputed || hasNotRun) return { rule: "challenge-waits-for-requests" };
   if (waitsForAnswer(challenge, checks)) return { rule: "challenge-waits-for-answer" };
   const isOverloaded = checks.some(({ id, faults }) => id === "peak" && faults.length > 0);
   if (isOverloaded && coversAny(challenge, checks, "isOnTopOfPeak"))

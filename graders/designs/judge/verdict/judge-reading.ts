@@ -11,6 +11,7 @@ import { readChallengeNotes } from "../../syntax/challenge-notes.ts";
 import { listAssumptions, withAttacks } from "./list-assumptions.ts";
 import { type Overruled, withChallenges, withOutcomes } from "../challenges/challenge-checks.ts";
 import { judgeChallenges } from "../challenges/judge-challenges.ts";
+import { isDecidedByRun, withScenarioChecks } from "../scenarios/scenario-checks.ts";
 import { isPartial } from "./blueprint-for.ts";
 import { assumeReading } from "./assume-reading.ts";
 import type { DesignVerdict } from "./design-verdict.ts";
@@ -46,17 +47,20 @@ export function judgeReading(
   const { blueprint } = calculation;
   const parts = sheet.design ?? NO_DESIGN;
   const { problems, remarks, proposals, ignoredWords = [] } = blueprint.design;
-  const finishCheck = (check: Check): Check => {
-    const overridden = withRuling(withAttacks(assumed, check), overruled);
-    return withChallenges(calculation, overridden, overruled);
-  };
-  const paths = run.paths.map(finishCheck);
+  const finishCheck = (check: Check): Check =>
+    withChallenges(calculation, withRuling(check, overruled), overruled);
+  const paths = run.paths.map((it) => finishCheck(withAttacks(assumed, it)));
   const isComputed = run.isComputed(paths);
   const latencies = latenciesOf(calculation);
+  const ofRules = isComputed ? run.ofWhole(skipsIncidents) : run.ofPart();
   const found = [
     ...checkExact(blueprint),
     ...(isPartial(sheet) ? checkUndrawn(blueprint) : []),
-    ...(isComputed ? run.ofWhole(skipsIncidents) : run.ofPart()),
+    ...withScenarioChecks(
+      calculation,
+      parts,
+      ofRules.map((it) => withAttacks(assumed, it)),
+    ),
   ].map(finishCheck);
   // `trustsGuesses` keeps a regrade from recursing.
   const regrade = (other: Worksheet): DesignVerdict =>
@@ -64,7 +68,9 @@ export function judgeReading(
   const settled = trustsGuesses
     ? found
     : askAboutGuesses(blueprint, sheet, { isComputed, checks: found }, regrade);
-  const unverifiedClaims = isComputed ? unverifiedClaimsOf(blueprint, latencies) : [];
+  const unverifiedClaims = isComputed
+    ? unverifiedClaimsOf(blueprint, latencies).filter((it) => !isDecidedByRun(calculation, it))
+    : [];
   const written = readChallengeNotes(parts, blueprint.task);
   const assumptions = listAssumptions(assumed, settled);
   const evidence = {

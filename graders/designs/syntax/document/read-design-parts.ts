@@ -12,6 +12,8 @@ export interface DesignParts {
   readonly questions: readonly NumberedLine[];
   /** The lines under a heading such as "Policy" or "Retry policy". */
   readonly policy?: readonly NumberedLine[];
+  /** The `let` and `start:` lines, which may stand anywhere outside a diagram or a slot. */
+  readonly setup?: readonly NumberedLine[];
   /** Text outside of the sections and blocks that are read. */
   readonly outside?: readonly NumberedLine[];
   /** Lines that may only be examples: the code blocks outside of the parsed sections, and the text under "Design". */
@@ -50,14 +52,23 @@ const DIAGRAM_LINE = /^\s*(?:sequenceDiagram|participant |actor |[^`|]*\w\s*-{1,
 /** Matches a line that opens, continues or closes a block. A wrapped sentence can start with the same words. */
 const BLOCK_KEYWORD = /^\s*(?:(?:loop|opt|alt|par|else|and) |end\s*$)/;
 
+/** Matches `let :fan = …`, `let seats.id = …` and `start: seats(…)` or `start: SET …`, also as a list item or as code. */
+const SETUP_LINE =
+  /^[\s>*`-]*(?:[Ll]et (?::|[\w\\]+\.)[\w\\]+ ?=|[Ss]tart: ?(?:[\w\\]+ ?\(.*=|[A-Z]{3,} \S))/;
+
 /** Separates the design's sections from the worksheet's other blocks. */
 export function readDesignParts(blocks: readonly Block[]): { design: DesignParts; rest: Block[] } {
   const sections = new Map<string, Block[]>();
   const rest: Block[] = [];
   const policy: NumberedLine[] = [];
+  const setup: NumberedLine[] = [];
   let current = rest;
   let isPolicy = false;
   for (const block of blocks) {
+    if (current !== sections.get("design") && isSetup(block)) {
+      setup.push(...linesOf(block).filter(({ text }) => text.trim() !== ""));
+      continue;
+    }
     const text = blockText(block);
     const name = SECTION.exec(text)?.[1]?.toLowerCase();
     if (name !== undefined) current = sections.get(name) ?? sections.set(name, []).get(name) ?? [];
@@ -85,6 +96,7 @@ export function readDesignParts(blocks: readonly Block[]): { design: DesignParts
     jobs: diagramLines(blocksOf("background jobs")),
     questions: tidied("questions"),
     policy,
+    ...(setup.length > 0 && { setup }),
     ...(overlong.length > 0 && { overlong }),
   };
   const read = new Set(designLines(design).map(({ line }) => line));
@@ -104,6 +116,7 @@ export function readDesignParts(blocks: readonly Block[]): { design: DesignParts
 export function designLines({
   boxes,
   policy = [],
+  setup = [],
   requests,
   jobs,
   questions,
@@ -111,11 +124,17 @@ export function designLines({
   const all = [
     ...boxes,
     ...policy,
+    ...setup,
     ...requests.flatMap(({ lines }) => lines),
     ...jobs,
     ...questions,
   ];
   return all.filter(({ text }) => /\w/.test(text));
+}
+
+function isSetup({ lines }: Block): boolean {
+  const written = lines.filter((text) => text.trim() !== "");
+  return written.length > 0 && written.every((text) => SETUP_LINE.test(text));
 }
 
 export function isDrawn({ requests }: DesignParts): boolean {

@@ -7,7 +7,7 @@ import type { DesignParts } from "../document/read-design-parts.ts";
 import { BoxFinder } from "./box-finder.ts";
 import type { Call } from "./call.ts";
 import { type Notes, readBoxes } from "./read-boxes.ts";
-import { readSequences, type Sequence } from "./read-sequence.ts";
+import { type DiagramNote, readSequences, type Sequence } from "./read-sequence.ts";
 import { guessKind } from "./guess-kind.ts";
 import { CAPACITIES } from "../../problem/capacities.ts";
 
@@ -16,6 +16,7 @@ export interface Drawing {
   readonly boxes: readonly Box[];
   readonly diagrams: readonly (Pick<Path, "request" | "line"> & {
     readonly calls: readonly Call[];
+    readonly notes: readonly DiagramNote[];
   })[];
 }
 
@@ -41,7 +42,8 @@ export function readDrawing(parts: DesignParts, { task }: Assignment, notes: Not
   const diagrams = sections.map(({ request, line, sequences }) => {
     const calls = sequences.flatMap((it) => callsOf(it, finder));
     // Drop a diagram with an unresolved box. That is already reported, and tracing would cause follow-up errors.
-    return { request, line, calls: calls.every((call) => call !== undefined) ? calls : [] };
+    const drawn = calls.every((call) => call !== undefined) ? calls : [];
+    return { request, line, calls: drawn, notes: sequences.flatMap((it) => it.notes) };
   });
   const withKinds = mapBoxes({ boxes: finder.boxes, diagrams }, (box, calls) => {
     if (callsServices(box, calls)) return asWorker(box, notes);

@@ -35,11 +35,18 @@ export interface DiagramMessage {
   readonly frames: readonly Frame[];
 }
 
+export interface DiagramNote {
+  readonly line: number;
+  readonly text: string;
+  readonly frames: readonly Frame[];
+}
+
 export interface Sequence {
   readonly line: number;
   /** What `participant A as …` has declared, by ID. */
   readonly participants: Map<string, { label: string; isActor: boolean }>;
   readonly messages: DiagramMessage[];
+  readonly notes: DiagramNote[];
 }
 
 /** A semicolon that ends a statement: before another statement, or at the end of the line. */
@@ -128,12 +135,12 @@ class SequenceReader {
     const isHeader = /^sequenceDiagram$/i.test(text);
     if (isHeader || this.sequences.length === 0) {
       this.close();
-      this.sequences.push({ line, participants: new Map(), messages: [] });
+      this.sequences.push({ line, participants: new Map(), messages: [], notes: [] });
     }
     if (STARTS_WITH_NAME.test(text)) return this.#readMessage(text, line);
     if (isHeader || this.#readDeclaration(text) || this.#readBlock(text, line)) return;
     const note = NOTE.exec(text)?.[1];
-    if (note !== undefined) this.#readNote(plain(note));
+    if (note !== undefined) this.#readNote(plain(note), line);
     else if (!IGNORED.test(text)) this.#readMessage(text, line);
     else this.#reportHiddenStep(text, line);
   }
@@ -161,7 +168,8 @@ class SequenceReader {
     this.#notes = "";
   }
 
-  #readNote(text: string): void {
+  #readNote(text: string, line: number): void {
+    this.sequences.at(-1)?.notes.push({ line, text, frames: this.#frames() });
     // Attach the note to the last call, skipping responses.
     const last = this.sequences.at(-1)?.messages.findLast(({ arrow }) => arrow !== "dotted");
     this.#notes = `${this.#notes}; ${text}`.slice(0, MAX_NOTES_LENGTH);
@@ -217,9 +225,13 @@ class SequenceReader {
       arrow: arrow.endsWith(")") ? "open" : arrow.includes("--") ? "dotted" : "solid",
       text: plain(withClosedComments(rest.join(":"))),
       notes: this.#notes,
-      frames: this.#open.slice(0, MAX_DEPTH).flatMap(({ frame }) => frame ?? []),
+      frames: this.#frames(),
     });
     this.#notes = "";
+  }
+
+  #frames(): Frame[] {
+    return this.#open.slice(0, MAX_DEPTH).flatMap(({ frame }) => frame ?? []);
   }
 }
 

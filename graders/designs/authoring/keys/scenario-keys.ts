@@ -1,0 +1,64 @@
+import {
+  Input,
+  Must,
+  Never,
+  Scenario,
+  ScenarioCall,
+  ScenarioSetup,
+  Signature,
+} from "../../problem/scenario.ts";
+import { type DescribedPart, part } from "./part.ts";
+
+const OBSERVATION = {
+  count:
+    "What is counted: `successes`, or `lostPayments`, which are calls that were turned away after the provider took their money.",
+  of: 'The calls that count, by request, by caller or by both: `[{ "call": "buy", "by": "Ana" }]`. By default, all do.',
+  got: "What has happened if this is broken: `Both get it`.",
+};
+
+export const SCENARIO_PARTS: readonly DescribedPart[] = [
+  part("Scenario setup", ScenarioSetup, {
+    inputs: "The values that requests are given, by name. A statement uses one as `:seatId`.",
+    requests: "The signature of each request that a scenario calls.",
+    start: "The starting state, in whole sentences. Users state it as rows of their own tables.",
+    rowsFor:
+      "The inputs that identify a starting row. A scenario gets one row for each value that its calls use.",
+  }),
+  part("Input", Input, {
+    is: "What it is: `the seat that the fan picked`.",
+    value:
+      "Its value, unless a call sets another. `{caller}` stands for the caller's name, and `{call}` for the call's number.",
+    formula: "Its value as a formula, such as `holdTime`. A duration is in seconds.",
+    listOf: "The input that holds one item of this list.",
+    returnedBy:
+      "The request that gives this value to the caller. That request may choose another value.",
+  }),
+  part("Signature", Signature, {
+    inputs: "The names of the request's inputs.",
+    success: "What a caller is told after a success: `Seat held`.",
+    refusal: "What a caller is told otherwise: `Seat taken`.",
+    follows:
+      "The request that must have succeeded for the same caller. Otherwise the call is left out.",
+  }),
+  part("Scenario", Scenario, {
+    id: "Its name, which is unique in its challenge.",
+    story: "What happens, in whole sentences, without any table or technique.",
+    expected: "The right outcome: `One fan gets it`.",
+    onlyWith: "An input, such as a list. The scenario runs only on designs that use it.",
+    steps:
+      'What happens, in order: a call, `{ "wait": "2 * holdTime" }`, `{ "jobs": true }` to run every job now, or `{ "race": [[…], […]] }` for threads that run in every interleaving. Jobs also run during a wait.',
+    never: "What must never happen.",
+    must: "What must happen. Without it, a design that turns everybody away would pass.",
+  }),
+  part("Call in a scenario", ScenarioCall, {
+    call: "The request.",
+    by: "The caller's name: `Ana`.",
+    with: "The inputs that differ from their usual values.",
+    mayCrash: "Whether the server may crash after any statement of this call.",
+  }),
+  part("What must never happen", Never, {
+    ...OBSERVATION,
+    above: "The highest count that is allowed.",
+  }),
+  part("What must happen", Must, { ...OBSERVATION, atLeast: "The lowest count that is allowed." }),
+];

@@ -1,0 +1,152 @@
+import type { OpenPoint } from "../../model/open-point.ts";
+import type { Access, Assignment, Expr } from "../../model/statement.ts";
+import { constant } from "../../model/expressions.ts";
+import type { WrittenEntity } from "../../model/written-entity.ts";
+import { canRunCommand, unsupportedInScript } from "../redis/redis.ts";
+import { type Schema, unsupportedIn } from "../tables/database.ts";
+import { expressionsIn, mapExpr } from "./map-expressions.ts";
+import type { CommandInstruction, StatementInstruction } from "./program.ts";
+import type { Resolved, ResolvedSource } from "./resolve-source.ts";
+import { lackOf, missOf, pointFor, tablesIn } from "./select-steps.ts";
+
+/** What is known about all statements that run. */
+export interface Analysis {
+  readonly schemas: Readonly<Record<string, Schema>>;
+  readonly needed: ReadonlyMap<WrittenEntity, ReadonlySet<string>>;
+  /** The Redis keys whose values some step reads. */
+  readonly readData: ReadonlySet<string>;
+}
+
+interface Compiled {
+  readonly instruction?: StatementInstruction | CommandInstruction;
+  readonly points: readonly OpenPoint[];
+}
+
+type Common = Pick<CommandInstruction, "line" | "from" | "to" | "onMiss" | "reads" | "resultName">;
+
+/** Turns a data step into an instruction, or says what keeps it from running. */
+export function compileAccess(
+  source: ResolvedSource,
+  access: Resolved,
+  analysis: Analysis,
+): Compiled {
+  const { line, from, to, attributes, resultName } = access.node;
+  const used = source.names.used.get(access.node);
+  const isTested = ["rows", "result", resultName ?? ""].some((it) => used?.has(it));
+  const onMiss = isTested ? "test" : attributes.onConflict === "continue" ? "go on" : "stop";
+  const common: Common = {
+    line,
+    from,
+    to,
+    onMiss,
+    reads: access.reads,
+    ...(resultName && { resultName }),
+  };
+  return access.kind === "command"
+    ? compileCommand(source, access, analysis, common)
+    : compileStatement(source, access, analysis, common);
+}
+
+/** The questions about the names in a statement or an expression. */
+export function unresolvedIn({ names }: ResolvedSource, whole: Access | Expr): OpenPoint[] {
+  return expressionsIn(whole).flatMap(({ expr }) => names.unresolved.get(expr) ?? []);
+}
+
+export function cannotRun(codes: readonly string[], line: number): OpenPoint[] {
+  return [...new Set(codes)].map((code) => ({ rule: "cannot-run", params: { code }, line }));
+}
+
+function compileStatement(
+  source: ResolvedSource,
+  access: Resolved & { kind: "statement" },
+  { schemas, needed }: Analysis,
+  common: Common,
+): Compiled {
+  const { line, to } = common;
+  const lacks = lackOf(source, access);
+  if (lacks !== undefined) return { points: [pointFor(access, lacks)] };
+  const schema = schemas[to] ?? { product: "single-row", tables: [] };
+  const missing = tablesIn(access).filter((name) => schema.tables.every((it) => it.name !== name));
+  if (missing.length > 0)
+    return {
+      points: missing.map((table) => ({ rule: "table-not-in-model", params: { table }, line })),
+    };
+
+  const { set, furtherRows, onConflict, returns, source: query } = access.statement;
+  const columns = access.table && needed.get(access.table);
+  const isInTable = (column: string): boolean =>
+    access.table?.columns.some(({ name }) => name === column) === true;
+  // A value that no condition depends on is still stored if it is certain, since a run shows it.
+  const runs = ({ column, value }: Assignment): boolean =>
+    query !== undefined ||
+    columns?.has(column) === true ||
+    (isInTable(column) && isCertain(source, value));
+  const statement: Access = {
+    ...access.statement,
+    set: set.filter(runs),
+    ...(furtherRows && { furtherRows: furtherRows.map((it) => it.filter(runs)) }),
+    ...(onConflict && { onConflict: { ...onConflict, set: keepUpdate(onConflict.set, runs) } }),
+    ...(returns && { returns: returns.filter(({ value }) => !source.names.unresolved.has(value)) }),
+  };
+  const points = [
+    ...unresolvedIn(source, statement),
+    ...cannotRun(unsupportedIn(schema, statement), line),
+  ];
+  return {
+    points,
+    instruction: { ...common, op: "statement", statement, unrun: set.filter((it) => !runs(it)) },
+  };
+}
+
+/** An upsert without assignments would keep the old row, so one that loses them all assigns a column to itself. */
+function keepUpdate(set: readonly Assignment[], runs: (it: Assignment) => boolean): Assignment[] {
+  const [first] = set;
+  if (first === undefined || set.some(runs)) return set.filter(runs);
+  return [{ column: first.column, value: constant(null) }];
+}
+
+/** Whether a value depends on nothing but constants, the clock and the request's inputs. */
+function isCertain({ names }: ResolvedSource, value: Expr): boolean {
+  return expressionsIn(value).every(({ expr }) => {
+    if (expr.kind === "param")
+      return (
+        !names.unresolved.has(expr) &&
+        (names.usedInputs.has(expr.name) || names.newIds.has(expr.name))
+      );
+    return expr.kind === "op"
+      ? expr.op === "+" && expr.args[0]?.kind === "now"
+      : ["const", "now", "interval"].includes(expr.kind);
+  });
+}
+
+function compileCommand(
+  source: ResolvedSource,
+  access: Resolved & { kind: "command" },
+  { readData }: Analysis,
+  common: Common,
+): Compiled {
+  const { name, node, data } = access;
+  const { line } = node;
+  const script =
+    node.statement.kind === "script" ? unsupportedInScript(node.statement.source) : undefined;
+  if (script !== undefined)
+    return { points: [{ rule: "cannot-run-script", params: { code: script }, line }] };
+  if (!canRunCommand(name)) return { points: cannotRun([name], line) };
+  // Nobody is asked for the value of a key that no step reads, as with a lock's token.
+  const valueAt = readData.has(data) ? -1 : ({ SET: 1, SETNX: 1, SETEX: 2, PSETEX: 2 }[name] ?? -1);
+  const args = access.args.map((arg, at) =>
+    at === valueAt
+      ? mapExpr(arg, (it) =>
+          source.names.unresolved.has(it) || it.kind === "unknown" ? constant("?") : undefined,
+        )
+      : arg,
+  );
+  const unknown = args
+    .flatMap(expressionsIn)
+    .flatMap(({ expr }) => (expr.kind === "unknown" ? expr.text : []));
+  const missesWith = missOf(access);
+  return {
+    points: [...args.flatMap((it) => unresolvedIn(source, it)), ...cannotRun(unknown, line)],
+    instruction: { ...common, op: "command", name, args, ...(missesWith && { missesWith }) },
+  };
+}

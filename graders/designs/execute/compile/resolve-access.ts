@@ -1,0 +1,139 @@
+import type { Blueprint } from "../../calculate/blueprint.ts";
+import { column, conjunctsOf, constant, operation } from "../../model/expressions.ts";
+import type { AccessNode } from "../../model/listing.ts";
+import type { Access, Assignment, Expr, Script } from "../../model/statement.ts";
+import type { WrittenEntity } from "../../model/written-entity.ts";
+import { type Change, mapAccess, mapExpr } from "./map-expressions.ts";
+import type { Names } from "./names.ts";
+import { findColumn, findTable } from "./tables.ts";
+
+/** Resolves a statement's parameters, and spells its tables and columns as the data model does. */
+export function resolveAccess(
+  blueprint: Blueprint,
+  access: Access,
+  { line }: AccessNode,
+  names: Names,
+): Access {
+  const change: Change = (expr, { queries, isListItem, ...place }) => {
+    const tables = queries.flatMap((it) => [it, ...(it.joins ?? [])]);
+    const inScope = tables.map((it) => findTable(blueprint, it.table));
+    const spell = (name: string): string | undefined =>
+      inScope.map((it) => findColumn(it, name)).find((it) => it !== undefined);
+    if (expr.kind === "param") {
+      const name = place.column && (spell(place.column) ?? place.column);
+      return names.resolve(expr.name, { line, table: inScope[0]?.name, column: name, isListItem });
+    }
+    if (expr.kind !== "column") return undefined;
+    if (expr.name === "*") return expr;
+    const name = spell(expr.name);
+    const owner = tables.find((it) => it.alias === undefined && it.table === expr.table);
+    const table = owner && findTable(blueprint, owner.table)?.name;
+    if (name !== undefined) return { ...expr, name, ...(table && { table }) };
+    // The columns of a `WITH` query or a subquery in `FROM` are not in the data model.
+    const isAlias = queries.some(({ returns }) => returns?.some(({ as }) => as === expr.name));
+    if (inScope.includes(undefined) || isAlias) return expr;
+    const given = expr.table === undefined ? names.find(expr.name) : undefined;
+    const params = { table: inScope[0]?.name ?? "", column: expr.name };
+    if (given === undefined)
+      names.unresolved.set(expr, { rule: "column-not-in-table", params, line });
+    return given ?? expr;
+  };
+  return withTableNames(blueprint, mapAccess(access, change));
+}
+
+function withTableNames(blueprint: Blueprint, access: Access): Access {
+  const table = findTable(blueprint, access.table);
+  const inner = (query: Access): Access => withTableNames(blueprint, query);
+  const spell = (set: readonly Assignment[]): Assignment[] =>
+    set.map((it) => ({ ...it, column: findColumn(table, it.column) ?? it.column }));
+  const { onConflict, source, joins, furtherRows } = access;
+  const renamed: Access = {
+    ...access,
+    table: table?.name ?? access.table,
+    set: spell(access.set),
+    ...(furtherRows && { furtherRows: furtherRows.map(spell) }),
+    ...(source && { source: inner(source) }),
+    ...(joins && {
+      joins: joins.map((it) => ({
+        ...it,
+        table: findTable(blueprint, it.table)?.name ?? it.table,
+      })),
+    }),
+    ...(access.with && {
+      with: access.with.map((it) => ({ ...it, statement: inner(it.statement) })),
+    }),
+    ...(onConflict && {
+      onConflict: {
+        ...onConflict,
+        columns: onConflict.columns.map((it) => findColumn(table, it) ?? it),
+        set: spell(onConflict.set),
+      },
+    }),
+  };
+  return mapAccess(renamed, (it) =>
+    it.kind === "query" ? { ...it, query: inner(it.query) } : undefined,
+  );
+}
+
+/** Turns a step in plain words into the statement that it stands for. Other statements get the lock that a phrase adds. */
+export function asStatement(access: Access, { attributes }: AccessNode): Access {
+  const { language, effect, condition, onConflict } = access;
+  if (effect === "read") {
+    const isLocked = attributes.guard === "lock" && access.lock === undefined;
+    return {
+      ...access,
+      returns: access.returns ?? [{ value: column("*") }],
+      ...(isLocked && { lock: { mode: "update", ifLocked: "wait", of: [] } }),
+    };
+  }
+  const isIfAbsent =
+    effect === "insert" && attributes.guard === "unique" && access.isCompareAndSet !== true;
+  if (language !== "words")
+    return isIfAbsent && !onConflict ? { ...access, language: "words" } : access;
+  if (effect === "write") return { ...access, effect: onConflict ? "insert" : "update" };
+  const tests = conjunctsOf(condition?.expr);
+  // In `insert holds where seatID = :seatId`, the condition only names the new row.
+  const keys = tests.flatMap((it): Assignment[] => {
+    const [name, value] = it.kind === "op" && it.op === "=" ? it.args : [];
+    return name?.kind === "column" && value !== undefined ? [{ column: name.name, value }] : [];
+  });
+  if ((effect !== "insert" && effect !== "replace") || keys.length < tests.length) return access;
+  const { condition: _, ...rest } = access;
+  return { ...rest, set: [...keys, ...access.set] };
+}
+
+/** The names under which a statement's results can be used. */
+export function namesRead({ returns = [] }: Access, table: WrittenEntity | undefined): string[] {
+  return returns.flatMap(({ value, as }) => {
+    if (as !== undefined) return as;
+    if (value.kind !== "column" && value.kind !== "call") return [];
+    return value.name === "*" ? (table?.columns.map(({ name }) => name) ?? []) : value.name;
+  });
+}
+
+/** A Redis command's name and its resolved arguments. */
+export function resolveCommand(
+  statement: Access | Script,
+  line: number,
+  names: Names,
+): { name: string; args: Expr[] } {
+  const change: Change = (expr) => {
+    if (expr.kind === "param") return names.resolve(expr.name, { line });
+    if (expr.kind !== "const" || typeof expr.value !== "string") return undefined;
+    // People leave out the braces: `SET hold:seatId userId NX`.
+    const parts = expr.value
+      .split(/(:)/)
+      .map((it) => (names.inputNamed(it) && names.find(it)) || constant(it));
+    return parts.every(({ kind }) => kind === "const") ? expr : operation("||", ...parts);
+  };
+  const resolve = (args: readonly Expr[]): Expr[] => args.map((it) => mapExpr(it, change));
+  if (statement.kind === "access")
+    return { name: statement.command?.name ?? "", args: resolve(statement.command?.args ?? []) };
+  const keys = statement.keys.map(({ parts }) => operation("||", ...parts));
+  const args = [
+    constant(statement.source),
+    constant(keys.length),
+    ...resolve([...keys, ...statement.args]),
+  ];
+  return { name: "EVAL", args };
+}

@@ -1,0 +1,148 @@
+import type { Blueprint } from "../../calculate/blueprint.ts";
+import { conjunctsOf, nodesOf } from "../../model/expressions.ts";
+import type { OpenPoint } from "../../model/open-point.ts";
+import { expressionsIn } from "./map-expressions.ts";
+import type { Resolved, ResolvedSource } from "./resolve-source.ts";
+import { findColumn } from "./tables.ts";
+
+/** The steps that can change what a caller observes. The others, such as filling a cache, are not run. */
+export interface Selection {
+  readonly steps: ReadonlySet<Resolved>;
+  /** The data that those steps depend on. */
+  readonly data: ReadonlySet<string>;
+}
+
+/** The commands whose reply is all that tells a winner from a loser. */
+const DECIDED_BY_REPLY = /INCR|DECR|POP|^(?:EVAL|SADD|ZADD|SETBIT|GETSET|GETDEL)$/;
+
+/** The guards that name no technique. */
+const WEAK_GUARDS: ReadonlySet<string | undefined> = new Set([
+  undefined,
+  "none",
+  "check",
+  "transaction",
+]);
+
+export function selectSteps(blueprint: Blueprint, sources: readonly ResolvedSource[]): Selection {
+  const steps = new Set<Resolved>();
+  const data = new Set<string>();
+  const add = (access: Resolved): void => {
+    steps.add(access);
+    for (const it of dataOf(access)) data.add(it);
+  };
+  const runnable = sources.filter(({ kind }) => kind !== "unrun");
+  for (const source of runnable.filter(({ kind }) => kind === "request"))
+    for (const access of source.accesses.values())
+      if (decides(blueprint, source, access)) add(access);
+  for (let size = -1; size < steps.size;) {
+    size = steps.size;
+    for (const { accesses, names } of runnable) {
+      const own = [...accesses.values()];
+      for (const access of own) if (access.isWrite && data.has(access.data)) add(access);
+      if (!own.some((it) => steps.has(it))) continue;
+      for (const access of own)
+        if (!access.isWrite && (names.used.has(access.node) || locks(access))) add(access);
+    }
+  }
+  return { steps, data };
+}
+
+/** Whether a request's step can refuse the caller, or writes what callers compete for. */
+function decides(blueprint: Blueprint, source: ResolvedSource, access: Resolved): boolean {
+  if (source.names.used.has(access.node) || locks(access)) return true;
+  if (!access.isWrite) return false;
+  if (isContested(blueprint, access)) return true;
+  if (access.kind === "command") return missOf(access) !== undefined;
+  const { guard } = access.node.attributes;
+  return (
+    (!WEAK_GUARDS.has(guard) && guard !== "atomic") ||
+    (access.table !== undefined && lackOf(source, access) === undefined)
+  );
+}
+
+export function isContested({ task }: Blueprint, { step }: Resolved): boolean {
+  return Object.values(task.requests).some(({ contested }) => contested.includes(step?.name ?? ""));
+}
+
+function locks(access: Resolved): boolean {
+  return access.kind === "command" ? access.name === "WATCH" : access.statement.lock !== undefined;
+}
+
+/** The tables or keys of a step, those of its subqueries too. */
+function dataOf(access: Resolved): string[] {
+  if (access.kind === "command") return [access.data];
+  return [access.data, ...tablesIn(access).map((it) => `${access.node.to}/${it}`)];
+}
+
+export function tablesIn({ statement }: Resolved & { kind: "statement" }): string[] {
+  const queries = [statement, ...expressionsIn(statement).flatMap(({ place }) => place.queries)];
+  const named = queries.flatMap((it) => it.with ?? []).map(({ name }) => name);
+  const tables = queries.flatMap((it) => [it, ...(it.joins ?? [])]).map(({ table }) => table);
+  return [...new Set(tables)].filter((it) => it !== "" && !named.includes(it));
+}
+
+/** The reply with which a conditional Redis command says that it did nothing. */
+export function missOf({
+  name,
+  node,
+}: Resolved & { kind: "command" }): "nothing" | "value" | undefined {
+  const options = (node.statement.kind === "access" && node.statement.command?.options) || [];
+  if (name !== "SET") return name.endsWith("SETNX") ? "nothing" : undefined;
+  if (!options.some((it) => ["NX", "XX", "IFEQ"].includes(it))) return undefined;
+  return options.includes("NX") && options.includes("GET") ? "value" : "nothing";
+}
+
+/** Whether a step's result may feed a check that the design does not state. */
+export function hasUnusedResult(source: ResolvedSource, access: Resolved): boolean {
+  if (source.names.used.has(access.node)) return false;
+  return access.kind === "command"
+    ? access.name !== "WATCH" && (!access.isWrite || DECIDED_BY_REPLY.test(access.name))
+    : !access.isWrite;
+}
+
+/** What a step leaves unsaid, so that it cannot run. A job's statement needs no row, since it may change many. */
+export function lackOf(
+  { kind, names }: ResolvedSource,
+  access: Resolved,
+): "condition" | "values" | "row" | undefined {
+  if (access.kind === "command") return undefined;
+  const { statement, table, node } = access;
+  const { language, effect, set, condition, source, onConflict } = statement;
+  const tests = conjunctsOf(condition?.expr);
+  const keys = table?.keys.flatMap(({ kind, columns }) => (kind === "index" ? [] : columns)) ?? [];
+  const isOnKey = (test: (typeof tests)[number]): boolean =>
+    nodesOf(test).every(
+      (it) => it.kind !== "column" || keys.some((key) => findColumn(table, key) === it.name),
+    );
+  const { guard } = node.attributes;
+  const needsCheck =
+    language === "words" && effect === "update" && names.used.size === 0 && !WEAK_GUARDS.has(guard);
+  const needsCondition = guard === "state" || guard === "version" || needsCheck;
+  if (needsCondition && effect !== "insert" && tests.every(isOnKey) && !onConflict?.condition)
+    return "condition";
+  const needsRow = kind !== "job";
+  const stores = effect !== "read" && effect !== "delete";
+  if (stores && source === undefined && (set.length === 0 || set.some((it) => it.column === "")))
+    return "values";
+  if (language !== "words" || effect === "insert" || effect === "replace") return undefined;
+  const picksRow = tests.some((test) => {
+    const [name, value] =
+      test.kind === "op" && (test.op === "=" || test.op === "in") ? test.args : [];
+    return name?.kind === "column" && value?.kind === "param" && isOnKey(test);
+  });
+  const picksByInput =
+    keys.length === 0 && tests.flatMap(nodesOf).some(({ kind }) => kind === "param");
+  return (needsRow ? picksRow || picksByInput : tests.length > 0)
+    ? undefined
+    : needsRow
+      ? "row"
+      : "condition";
+}
+
+export function pointFor(
+  access: Resolved,
+  lacks: "condition" | "values" | "row" | "check",
+): OpenPoint {
+  const data = access.kind === "statement" ? access.statement.table : "";
+  return { rule: "state-the-condition", params: { lacks, data }, line: access.node.line };
+}

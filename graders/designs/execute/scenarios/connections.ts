@@ -1,0 +1,100 @@
+import type { StepResult } from "../../model/run.ts";
+import type { Access, TransactionControl } from "../../model/statement.ts";
+import type { CommandInstruction, Plan } from "../compile/program.ts";
+import { closeConnection, EMPTY_REDIS, type Reply, runCommand } from "../redis/redis.ts";
+import {
+  type Database,
+  disconnect,
+  execute,
+  type Outcome,
+  type Schema,
+} from "../tables/database.ts";
+import type { Value } from "../values/value.ts";
+import { valueIn, valuesOf } from "./bind.ts";
+import type { Process, World } from "./world.ts";
+
+/* Sends a process's statements and commands to the stores of a world. */
+
+export function sendStatement(
+  { schemas }: Plan,
+  world: World,
+  to: string,
+  statement: Access | TransactionControl,
+  session: string,
+): { world: World; outcome: Outcome } {
+  const client = { session, nowSeconds: world.nowSeconds };
+  const { database, outcome } = execute(
+    schemas[to] as Schema,
+    world.databases[to] as Database,
+    statement,
+    client,
+  );
+  return { world: { ...world, databases: { ...world.databases, [to]: database } }, outcome };
+}
+
+/** A command as Redis gets it. A list that stands alone, as in `SADD held {seatIds}`, gives one word for each item. */
+export function wordsOf(
+  { name, args }: CommandInstruction,
+  process: Pick<Process, "given" | "read">,
+  nowSeconds: number,
+): string[] {
+  const values = args.flatMap((arg, at) => {
+    const list = arg.kind === "param" && TAKES_LIST.test(name) ? valuesOf(process, arg.name) : [];
+    if (list.length > 1) return list;
+    const value = valueIn(arg, process, nowSeconds);
+    const before = args[at - 1];
+    const isMs =
+      (before?.kind === "const" && /^PX/i.test(String(before.value))) ||
+      (name.startsWith("P") && at === 1);
+    return isMs && arg.kind === "interval" ? [arg.seconds * 1000] : [value];
+  });
+  return [name, ...values.map((it) => (it === null ? "" : String(it)))];
+}
+
+const TAKES_LIST = /^(?:SADD|SREM|SMISMEMBER|ZREM|HDEL|HMGET|[LR]PUSH)$/;
+
+export function sendCommand(
+  world: World,
+  to: string,
+  words: readonly string[],
+  session: string,
+): { world: World; reply: Reply } {
+  const connection = { session, nowSeconds: world.nowSeconds };
+  const { redis, reply } = runCommand(
+    Object.hasOwn(world.caches, to) ? (world.caches[to] ?? EMPTY_REDIS) : EMPTY_REDIS,
+    words,
+    connection,
+  );
+  return { world: { ...world, caches: { ...world.caches, [to]: redis } }, reply };
+}
+
+/** Rolls back all that a session has left open, and lets its owners serve the next call. */
+export function closeAll({ schemas }: Plan, world: World, session: string): World {
+  const mapped = <T>(
+    byBox: Readonly<Record<string, T>>,
+    close: (store: T, box: string) => T,
+  ): Record<string, T> =>
+    Object.fromEntries(Object.entries(byBox).map(([box, store]) => [box, close(store, box)]));
+  return {
+    ...world,
+    databases: mapped(world.databases, (it, box) =>
+      disconnect(schemas[box] as Schema, it, session),
+    ),
+    caches: mapped(world.caches, (it) => closeConnection(it, session)),
+    owners: Object.fromEntries(
+      Object.entries(world.owners).filter(([, holder]) => holder !== session),
+    ),
+  };
+}
+
+export function itemsOf(reply: Reply): Value[] {
+  return typeof reply === "object" && reply !== null ? reply.flatMap(itemsOf) : [reply];
+}
+
+export function replyResult(reply: Reply): StepResult {
+  const print = (it: Reply): string => {
+    if (typeof it === "object") return it === null ? "nil" : `[${it.map(print).join(", ")}]`;
+    return typeof it === "number" || it === "OK" || it === "QUEUED" ? String(it) : `"${it}"`;
+  };
+  return { kind: "reply", text: print(reply) };
+}

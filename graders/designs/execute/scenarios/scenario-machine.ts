@@ -1,0 +1,241 @@
+import type { OpenPoint } from "../../model/open-point.ts";
+import type { ScenarioSetup } from "../../problem/scenario.ts";
+import { nameKey, type Plan } from "../compile/program.ts";
+import type { Machine, Move } from "../search.ts";
+import { valuesOf } from "./bind.ts";
+import { brokenExpectation } from "./expectations.ts";
+import type { PlannedCall, Schedule, Task } from "./schedule.ts";
+import { Turn } from "./turn.ts";
+import { Undecided } from "./undecided.ts";
+import type { CallState, Event, Process, Values, World } from "./world.ts";
+
+interface Thread {
+  /** The index of its next task. */
+  readonly next: number;
+  readonly process?: Process | undefined;
+  /** The end of its clock jump, while a delayed program interrupts that. */
+  readonly untilSeconds?: number | undefined;
+}
+
+export interface State {
+  readonly world: World;
+  readonly phase: number;
+  readonly threads: readonly Thread[];
+  readonly calls: readonly CallState[];
+  /** By call: the IDs that its response has given to the caller. */
+  readonly returned: readonly Values[];
+}
+
+/** A choice between threads, and all that happens until the next choice. */
+export interface Choice {
+  /** As in `RunOrder`. */
+  readonly turn: number;
+  readonly events: readonly Event[];
+}
+
+type Advance = { readonly state: State; readonly events: readonly Event[] };
+
+const NEW_PROCESS = {
+  at: 0,
+  read: {},
+  loops: [],
+  transactions: [],
+  heldKeys: [],
+  retries: 0,
+} as const;
+
+/** Every way in which a scenario's calls, jobs and clock jumps can interleave. */
+export class ScenarioMachine implements Machine<State, Choice> {
+  readonly start: State;
+  /** What runs have reached, and the design does not decide. Each ended its run. */
+  readonly points: OpenPoint[] = [];
+  readonly plan: Plan;
+  readonly schedule: Schedule;
+  readonly #setup: ScenarioSetup;
+
+  constructor(plan: Plan, schedule: Schedule, setup: ScenarioSetup, world: World) {
+    this.plan = plan;
+    this.schedule = schedule;
+    this.#setup = setup;
+    const { calls } = schedule;
+    this.start = this.#settled({
+      world,
+      phase: -1,
+      threads: [],
+      calls: calls.map(() => "pending"),
+      returned: calls.map(() => ({})),
+    });
+  }
+
+  hasFailed({ calls }: State): boolean {
+    return brokenExpectation(this.schedule, calls) !== undefined;
+  }
+
+  movesFrom(from: State): Move<State, Choice>[] {
+    const moves: Move<State, Choice>[] = [];
+    const turns = this.#turnsFrom(from);
+    const known = this.points.length;
+    for (const turn of turns) {
+      try {
+        const advance = this.#advanceToChoice(from, turn);
+        if (advance !== undefined)
+          moves.push({ state: advance.state, event: { turn, events: advance.events } });
+      } catch (error) {
+        if (!(error instanceof Undecided)) throw error;
+        this.points.push({ ...error.diagnostic, line: error.line });
+      }
+    }
+    if (turns.length > 0 && moves.length === 0 && this.points.length === known)
+      this.points.push({ rule: "calls-wait-forever", line: undefined });
+    return moves;
+  }
+
+  #tasksOf({ phase }: State, thread: number): readonly Task[] {
+    return this.schedule.phases[phase]?.[thread] ?? [];
+  }
+
+  #turnsFrom(state: State): number[] {
+    const live = state.threads.flatMap((it, at) =>
+      it.process !== undefined ||
+      it.untilSeconds !== undefined ||
+      it.next < this.#tasksOf(state, at).length
+        ? at
+        : [],
+    );
+    const mayCrash = (at: number): boolean =>
+      this.schedule.calls[state.threads[at]?.process?.call ?? -1]?.mayCrash === true;
+    return [...live, ...live.filter(mayCrash).map((at) => -1 - at)];
+  }
+
+  /** Starts the next phase once all threads have finished. */
+  #settled(state: State): State {
+    const threads = this.schedule.phases[state.phase + 1]?.map(() => ({ next: 0 }));
+    if (threads === undefined || this.#turnsFrom(state).length > 0) return state;
+    return this.#settled({ ...state, phase: state.phase + 1, threads });
+  }
+
+  /** Takes a turn, and then every turn that has no alternative. Undefined if the thread can only wait. */
+  #advanceToChoice(from: State, turn: number): Advance | undefined {
+    let advance = this.#advance(from, turn);
+    while (advance !== undefined && !this.hasFailed(advance.state)) {
+      const [only, other] = this.#turnsFrom(advance.state);
+      const next =
+        only === undefined || other !== undefined ? undefined : this.#advance(advance.state, only);
+      if (next === undefined) break;
+      advance = { state: next.state, events: [...advance.events, ...next.events] };
+    }
+    return advance;
+  }
+
+  #advance(from: State, turn: number): Advance | undefined {
+    const at = turn < 0 ? -1 - turn : turn;
+    const started =
+      from.threads[at]?.process === undefined
+        ? this.#startTask(from, at)
+        : { state: from, events: [] };
+    const { state } = started;
+    const thread = state.threads[at] as Thread;
+    if (thread.process === undefined) return { ...started, state: this.#settled(state) };
+    const running = new Turn(this.plan, state.world, thread.process);
+    const { world, process, ended, events, isBlocked } = turn < 0 ? running.crash() : running.run();
+    if (isBlocked && state === from) return undefined;
+    const { call } = process;
+    const next: State = {
+      ...state,
+      world,
+      threads: state.threads.with(at, {
+        ...thread,
+        process: ended === undefined ? process : undefined,
+      }),
+      ...(ended !== undefined &&
+        call !== undefined && {
+          calls: state.calls.with(call, ended),
+          returned: state.returned.with(call, this.#returnedBy(process)),
+        }),
+    };
+    return { state: this.#settled(next), events: [...started.events, ...events] };
+  }
+
+  #startTask(state: State, at: number): Advance {
+    const { next, untilSeconds } = state.threads[at] as Thread;
+    if (untilSeconds !== undefined) return this.#advanceClock(state, at, untilSeconds);
+    const task = this.#tasksOf(state, at)[next] as Task;
+    const withThread = (process?: Process): State => ({
+      ...state,
+      threads: state.threads.with(at, { next: next + 1, process }),
+    });
+    if (task.kind === "clock")
+      return this.#advanceClock(withThread(), at, state.world.nowSeconds + task.seconds);
+    if (task.kind === "job") {
+      const session = `job ${at}`;
+      const given = this.#newIds(task.program, `${state.phase}-${at}-${next}`);
+      return {
+        state: withThread({ ...NEW_PROCESS, session, program: task.program, given }),
+        events: [],
+      };
+    }
+    const { program, inputs, follows } = this.schedule.calls[task.call] as PlannedCall;
+    if (follows !== undefined && state.calls[follows] !== "succeeded")
+      return {
+        state: { ...withThread(), calls: state.calls.with(task.call, "skipped") },
+        events: [],
+      };
+    const given = {
+      ...inputs,
+      ...this.#newIds(program, String(task.call + 1)),
+      ...state.returned[follows ?? -1],
+    };
+    const started = withThread({
+      ...NEW_PROCESS,
+      session: `call ${task.call}`,
+      program,
+      call: task.call,
+      given,
+    });
+    // Each call arrives a second after the one before it, so that no two have the same time.
+    const isFirst = state.phase === 0 && state.threads.every((it) => it.next === 0);
+    return {
+      state: {
+        ...started,
+        world: { ...state.world, nowSeconds: state.world.nowSeconds + Number(!isFirst) },
+      },
+      events: [],
+    };
+  }
+
+  /** Moves the clock to a time, or only to the first delayed program that is due by then, and starts that. */
+  #advanceClock(state: State, at: number, untilSeconds: number): Advance {
+    const [timer, ...later] = state.world.timers;
+    const due = timer !== undefined && timer.dueSeconds <= untilSeconds ? timer : undefined;
+    const nowSeconds = Math.max(state.world.nowSeconds, due?.dueSeconds ?? untilSeconds);
+    const world = { ...state.world, nowSeconds, ...(due && { timers: later }) };
+    const { next } = state.threads[at] as Thread;
+    const process = due && {
+      ...NEW_PROCESS,
+      session: `job ${at}`,
+      program: due.program,
+      given: due.given,
+      read: due.read,
+    };
+    const threads = state.threads.with(at, { next, process, untilSeconds: due && untilSeconds });
+    const result = { kind: "clock", seconds: nowSeconds - state.world.nowSeconds } as const;
+    return { state: { ...state, world, threads }, events: [{ result, after: world }] };
+  }
+
+  #newIds(program: number, suffix: string): Values {
+    const { newIds = [] } = this.plan.programs[program] ?? {};
+    return Object.fromEntries(newIds.map((name) => [nameKey(name), [`id-${suffix}`]]));
+  }
+
+  /** The IDs that a call has made or chosen. The caller sends them with the request that follows. */
+  #returnedBy(process: Process): Values {
+    const { request, newIds = [] } = this.plan.programs[process.program] ?? {};
+    const chosen = Object.entries(this.#setup.inputs)
+      .filter(([, { returnedBy }]) => returnedBy === request)
+      .map(([name]) => nameKey(name));
+    return Object.fromEntries([
+      ...newIds.map((name) => [nameKey(name), valuesOf(process, name)] as const),
+      ...chosen.map((name) => [name, process.read[name] ?? valuesOf(process, name)] as const),
+    ]);
+  }
+}

@@ -1,0 +1,75 @@
+import type { Blueprint } from "../../calculate/blueprint.ts";
+import type { Calculation } from "../../calculate/calculation.ts";
+import type { ScenarioResult } from "../../model/open-point.ts";
+import { challengesOf } from "../../problem/default-challenges.ts";
+import type { Check, DraftFinding, Finding } from "../../rules/check.ts";
+import { SCENARIOS_RULE } from "../../rules/scenarios/scenarios.rule.ts";
+import type { DesignParts } from "../../syntax/document/read-design-parts.ts";
+import { assignFinding } from "../challenges/assign-finding.ts";
+import { choicesFor } from "./point-choices.ts";
+import { type ChallengeRun, runChallenge } from "./run-challenge.ts";
+
+const known = new WeakMap<Blueprint, ChallengeRun[]>();
+
+/** The runs of every challenge whose scenarios can start. Cached. */
+export function challengeRunsOf(blueprint: Blueprint): ChallengeRun[] {
+  const runs =
+    known.get(blueprint) ??
+    challengesOf(blueprint.task).flatMap((it) => runChallenge(blueprint, it) ?? []);
+  known.set(blueprint, runs);
+  return runs;
+}
+
+/** Adds a check for each challenge that has scenarios, and drops what the general race rule says in its place. */
+export function withScenarioChecks(
+  calculation: Calculation,
+  parts: DesignParts,
+  checks: readonly Check[],
+): Check[] {
+  const { blueprint } = calculation;
+  const results = challengeRunsOf(blueprint).map(({ result }) => result);
+  if (results.length === 0) return [...checks];
+  const general = checks.map((check) =>
+    check.id === "race"
+      ? { ...check, faults: check.faults.filter((it) => !isReplaced(calculation, it, results)) }
+      : check,
+  );
+  const own = SCENARIOS_RULE.check(results, (point) => choicesFor(blueprint, parts, point));
+  return [...own, ...general];
+}
+
+/** Whether a run has tested what a rule takes on trust: a race, or that a claim ends. */
+export function isDecidedByRun(calculation: Calculation, claim: DraftFinding): boolean {
+  const challenge = assignFinding(calculation, claim.topic ?? "", claim)?.challenge.id;
+  const isRun = challengeRunsOf(calculation.blueprint).some(
+    ({ result }) => result.challenge === challenge,
+  );
+  const hasOwner = calculation.blueprint.steps.some(
+    ({ attributes }) => attributes.guard === "owner",
+  );
+  return (
+    isRun &&
+    ((claim.topic === "race" && !hasOwner) || /^claim-(?:end|expiry)-not-checked$/.test(claim.rule))
+  );
+}
+
+/**
+ * Whether a run decides what the general race rule has found or doubts. That rule still fails a step whose words state
+ * a flaw, such as "after a separate check". It also judges whether a single writer gets all calls, and the jobs that
+ * kata does not run.
+ */
+function isReplaced(
+  calculation: Calculation,
+  finding: Finding,
+  results: readonly ScenarioResult[],
+): boolean {
+  const challenge = assignFinding(calculation, "race", finding)?.challenge.id;
+  const result = results.find((it) => it.challenge === challenge);
+  const steps = calculation.blueprint.steps.filter(({ line }) => line === finding.line);
+  if (result === undefined || steps.some(({ attributes }) => attributes.guard === "owner"))
+    return false;
+  if (finding.line === undefined || result.statedLines.includes(finding.line)) return true;
+  const isAsked =
+    result.state === "open" && result.points.some(({ line }) => line === finding.line);
+  return isAsked && finding.isQuestion === true;
+}

@@ -1,0 +1,141 @@
+import type { Arrow, Branch, Listing, ListingNode } from "../../model/listing.ts";
+import { PROVIDER_ACTIONS, type ProviderAction } from "../../model/run.ts";
+import { checkAtEnd, parseCheck, parseTest } from "../../syntax/checks/parse-check.ts";
+import { labelOf } from "../../syntax/drawing/block-labels.ts";
+import type { Call } from "../../syntax/drawing/call.ts";
+import type { Drawing } from "../../syntax/drawing/read-drawing.ts";
+import type { ReadLabel } from "../../syntax/drawing/read-labels.ts";
+import type { Frame } from "../../syntax/drawing/read-sequence.ts";
+import type { Reading } from "../../syntax/reader/reading.ts";
+import { splitLabel, type WrittenStatement } from "../../syntax/reader/split-label.ts";
+
+/** A node, with the blocks around it that are not part of the tree yet. */
+interface Entry {
+  readonly node: ListingNode;
+  readonly frames: readonly Frame[];
+}
+
+/** The labels for the outcome of a call. A run injects no such failure, so only the success is taken. */
+const OUTCOME = String.raw`^(?:on |if )?(?:the )?(?:payment |charge |card |authorization |call )?(?:is |was )?`;
+const SUCCESS = new RegExp(
+  `${OUTCOME}(?:success(?:ful)?|succeed(?:s|ed)|ok|approved|authorized|paid)$`,
+  "i",
+);
+const FAILURE = new RegExp(`${OUTCOME}(?:fail(?:s|ed)|declined|error)$`, "i");
+
+export function readListing(
+  { request, line, calls, notes }: Drawing["diagrams"][number],
+  labels: ReadonlyMap<Call, ReadLabel>,
+): Listing {
+  const ofCalls = calls.flatMap((call) =>
+    nodesOfCall(call, (labels.get(call) as ReadLabel).reading).map((node) => ({
+      node,
+      frames: call.frames,
+    })),
+  );
+  const ofNotes = notes.flatMap(({ text, frames, ...note }): Entry[] => {
+    const check = parseCheck(text);
+    return check === undefined ? [] : [{ node: { kind: "check", ...note, check }, frames }];
+  });
+  const entries = [...ofCalls, ...ofNotes].toSorted((a, b) => a.node.line - b.node.line);
+  return { request, line, nodes: nested(entries) };
+}
+
+function nodesOfCall(call: Call, reading: Reading): ListingNode[] {
+  const { line, from, to, text } = call;
+  const arrow = { line, from: from.name, to: to.name };
+  const { statements } = splitLabel(text);
+  if (reading.parts.some(({ verb }) => verb === "call") && call.arrow !== "dotted")
+    return [{ kind: "provider", ...arrow, action: actionIn(statements) }];
+  const nodes = statements.flatMap((written, index) =>
+    nodesOfStatement(arrow, reading, written, index),
+  );
+  const isReply = to.kind === "client" || call.arrow === "dotted";
+  if (nodes.length > 0 || !isReply || !["logic", "proxy"].includes(from.capacity.role))
+    return nodes;
+  const statuses = [...text.matchAll(/\b[2-5]\d\d\b/g)].map(([status]) => Number(status));
+  return [{ kind: "reply", ...arrow, statuses }];
+}
+
+function nodesOfStatement(
+  { line, from, to }: Arrow,
+  { parts, controls }: Reading,
+  { words, code }: WrittenStatement,
+  part: number,
+): ListingNode[] {
+  const control = controls.find(({ index }) => index === part);
+  const own = parts.filter(({ index, statement }) => index === part && statement !== undefined);
+  const [first] = own;
+  // A join has a part for each table, and a lock by name is read as an insert. Both run as they are written.
+  const isRewritten =
+    own.length > 1 ||
+    (first?.statement?.kind === "access" &&
+      first.statement.language === "sql" &&
+      first.statement.key !== undefined);
+  const statement = isRewritten ? code?.statement : first?.statement;
+  const nodes: ListingNode[] = [];
+  if (control !== undefined) nodes.push({ kind: "control", line, from, to, control });
+  else if (first !== undefined && statement !== undefined && statement.kind !== "transaction") {
+    const resultName = code && /^(\w+) = /.exec(words)?.[1];
+    const attributes = Object.fromEntries(first.attributes);
+    nodes.push({
+      kind: "access",
+      line,
+      from,
+      to,
+      part,
+      statement,
+      attributes,
+      ...(resultName && { resultName }),
+    });
+  }
+  const check = nodes.length > 0 ? checkAtEnd(words)?.check : undefined;
+  return check === undefined ? nodes : [...nodes, { kind: "check", line, check }];
+}
+
+/** The action that a call's label names outside its comment, if it names exactly one. */
+function actionIn(statements: readonly WrittenStatement[]): ProviderAction {
+  const words = statements.flatMap((it) => it.words.toLowerCase().split(/\W+/));
+  const [action, other] = PROVIDER_ACTIONS.filter((it) => words.includes(it));
+  return action === undefined || other !== undefined ? "call" : action;
+}
+
+function nested(entries: readonly Entry[]): ListingNode[] {
+  const groups = Map.groupBy(entries, (entry) => entry.frames[0]?.block ?? entry);
+  return [...groups.values()].flatMap((group): ListingNode[] => {
+    const first = group[0]?.frames[0];
+    if (first === undefined) return group.map(({ node }) => node);
+    const byBranch = Map.groupBy(group, ({ frames }) => frames[0]?.line);
+    const branches = [...byBranch.values()].map((own) =>
+      branchOf(
+        own[0]?.frames[0] ?? first,
+        nested(own.map(({ node, frames }) => ({ node, frames: frames.slice(1) }))),
+      ),
+    );
+    // An empty first branch still decides whether the others run.
+    const opening = { ...first, branch: 0, line: first.block, label: first.firstLabel };
+    if (first.branch > 0) branches.unshift(branchOf(opening, []));
+    return [{ kind: "block", keyword: first.keyword, line: first.block, branches }];
+  });
+}
+
+function branchOf(frame: Frame, nodes: readonly ListingNode[]): Branch {
+  const label = frame.label.replace(/\s*(?:\/\/|\[\]).*/, "").trim();
+  return { line: frame.line, label, test: testOf(frame, label), nodes };
+}
+
+function testOf(frame: Frame, label: string): Branch["test"] {
+  const { keyword, branch } = frame;
+  const isPlain =
+    keyword === "loop" || keyword === "par" || (keyword === "critical" && branch === 0);
+  const isElse = branch > 0 && /^(?:else|otherwise)?$/i.test(label);
+  if (isPlain || isElse || SUCCESS.test(label) || /^(?:always\b|after \d)/i.test(label))
+    return "always";
+  const test = parseTest(label.replace(/^(?:if|on|when) /i, ""));
+  if (test.expr.kind === "op") return test;
+  const meaning = labelOf({ ...frame, keyword: "opt", firstLabel: "" }) ?? "";
+  if (meaning === "miss" || meaning === "hit") return { ...parseTest(meaning), text: label };
+  return FAILURE.test(label) || ["failure", "timeout", "rarely"].includes(meaning)
+    ? "failure"
+    : test;
+}

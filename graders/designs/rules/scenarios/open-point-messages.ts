@@ -1,0 +1,245 @@
+import { inEveryFrontEnd, inNotation, type Message } from "../../text/message.ts";
+import { defineMessage } from "../rule.ts";
+
+type Lack = "condition" | "values" | "row" | "check" | "test" | "value";
+
+const EDIT_STEP = "Select the step to edit it.";
+const FORM =
+  "A write is `update <table> set <column> = <value> where <key> = :<input> and <condition>`.";
+
+const LACKS: Readonly<Record<Lack, (data: string) => Message>> = {
+  condition: (data) => ({
+    what: `State the condition. What must be true of a row of \`${data}\` for this write to happen?`,
+    why: "kata runs your statements, and the name of a technique cannot run.",
+    action: { ...inNotation(FORM), app: EDIT_STEP },
+  }),
+  values: (data) => ({
+    what: `State the condition, and the values. What does this step store in \`${data}\`, in which row, and when?`,
+    why: "kata runs your statements, and this one has no values to run with.",
+    action: { ...inNotation(FORM), app: EDIT_STEP },
+  }),
+  row: (data) => ({
+    what: `State the row. Which row of \`${data}\` does this step work on?`,
+    action: { ...inNotation("Add `where <key> = :<input>`."), app: EDIT_STEP },
+  }),
+  check: (data) => ({
+    what: `State the condition. Which row of \`${data}\` does this step read, and what does it check?`,
+    why: "A check that is not written does not run. If the step checks nothing, delete it.",
+    action: {
+      ...inNotation("A check is `read <table> where <key> = :<input>, and stop if <condition>`."),
+      app: EDIT_STEP,
+    },
+  }),
+  test: () => ({
+    what: "State the condition. This check is in plain English, which kata cannot run.",
+    action: inEveryFrontEnd("Compare a value that was read, as in `stop if sold >= total`."),
+  }),
+  value: () => ({
+    what: "State the value. kata cannot tell what a `?` in this statement stands for.",
+    action: inEveryFrontEnd("Write a value or a name, such as `:userId`, in its place."),
+  }),
+};
+
+/** What a design must state before its scenarios can run, or before their result is certain. */
+export const OPEN_POINT_MESSAGES = {
+  "state-the-condition": defineMessage({
+    word: (p: { lacks: Lack; data?: string }): Message => LACKS[p.lacks](p.data ?? ""),
+    examples: [
+      { lacks: "condition", data: "seats" },
+      { lacks: "values", data: "seats" },
+      { lacks: "row", data: "seats" },
+      { lacks: "check", data: "seats" },
+      { lacks: "test" },
+      { lacks: "value" },
+    ],
+  }),
+  "ask-start-value": defineMessage({
+    word: (p: { table: string; column: string; state: string }): Message => ({
+      what: `${p.state} What is \`${p.column}\` in such a row of \`${p.table}\`?`,
+      action: inNotation(
+        `Write it below the table of boxes, as \`start: ${p.table}(${p.column} = <value>)\`.`,
+      ),
+    }),
+    examples: [{ table: "seats", column: "status", state: "The seats are free." }],
+  }),
+  "ask-name": defineMessage({
+    word: (p: { name: string; request?: string; inputs: readonly string[] }): Message => ({
+      what: p.name.startsWith(":")
+        ? `What is \`${p.name}\`?`
+        : `Which value does this statement use for \`${p.name}\`?`,
+      why:
+        p.request === undefined
+          ? "A job knows only the values that it has read."
+          : `\`${p.request}\` is given ${p.inputs.map((it) => `\`:${it}\``).join(", ")}.`,
+      action: inNotation(
+        `Use a name that is known, or write \`let ${p.name} = <value>\` below the table of boxes.`,
+      ),
+    }),
+    examples: [
+      { name: ":fan", request: "reserve", inputs: ["seatId", "userId"] },
+      { name: "seats.id", inputs: [] },
+    ],
+  }),
+  "ask-provider-action": defineMessage({
+    word: (p: { box: string }): Message => ({
+      what: `What does this call ask ${p.box} to do?`,
+      why: "The test looks at whose money is taken.",
+      action: inNotation(
+        "Start the step with `authorize`, `capture`, `charge`, `void` or `refund`.",
+      ),
+    }),
+    examples: [{ box: "Stripe" }],
+  }),
+  "ask-branch": defineMessage({
+    word: (): Message => ({
+      what: "State the condition. When does this branch run?",
+      why: "kata cannot run a label in plain English.",
+      action: inNotation(
+        "Label it `no row changed`, `row changed`, or with a comparison such as `status = 'free'`.",
+      ),
+    }),
+  }),
+  "ask-outcome": defineMessage({
+    word: (): Message => ({
+      what: "The request can take another path here, and nothing says whether it then succeeds.",
+      action: inEveryFrontEnd(
+        "End that branch with a reply that has one status code, such as 409, or with the note `stop` or `go on`.",
+      ),
+    }),
+  }),
+  "result-not-used": defineMessage({
+    word: (p: { box: string }): Message => ({
+      what: `State the condition. What does ${p.box} check in the result of this step?`,
+      why: "A check that is not written does not run. If the step checks nothing, delete it.",
+      action: {
+        ...inNotation(
+          "End the step with `, and stop if <condition>`, such as `no row` or `result != :userId`.",
+        ),
+        app: EDIT_STEP,
+      },
+    }),
+    examples: [{ box: "API" }],
+  }),
+  "input-never-stored": defineMessage({
+    word: (p: { name: string; request: string }): Message => ({
+      what: `This step looks for \`:${p.name}\`, but \`${p.request}\` never stores it.`,
+      action: inEveryFrontEnd(
+        `Store \`:${p.name}\` in \`${p.request}\`, or return the new row's ID with \`RETURNING id AS ${p.name}\`.`,
+      ),
+    }),
+    examples: [{ name: "holdId", request: "reserve" }],
+  }),
+  "table-not-in-model": defineMessage({
+    word: (p: { table: string }): Message => ({
+      what: `Your data model has no table \`${p.table}\`, so kata does not know its key.`,
+      action: inEveryFrontEnd(
+        "Add that table with its columns, or write the step as a Redis command.",
+      ),
+    }),
+    examples: [{ table: "holds" }],
+  }),
+  "column-not-in-table": defineMessage({
+    word: (p: { table: string; column: string }): Message => ({
+      what: `\`${p.table}\` has no column \`${p.column}\`.`,
+      action: inEveryFrontEnd(
+        "Add it to the table, or correct the name. A text needs single quotes.",
+      ),
+    }),
+    examples: [{ table: "seats", column: "heldUntil" }],
+  }),
+  "setup-line-unreadable": defineMessage({
+    word: (): Message => ({
+      what: "kata cannot read this line.",
+      action: inEveryFrontEnd(
+        "A name is `let :fan = :userId`, and a starting row is `start: seats(status = 'free')`.",
+      ),
+    }),
+  }),
+  "cannot-run": defineMessage({
+    word: (p: { code: string }): Message => ({
+      what: `kata cannot run \`${p.code}\` as this store would.`,
+      why: "It runs only what it can match with the real product.",
+      action: inEveryFrontEnd(
+        "Write the step without it, or name another product as the box's kind.",
+      ),
+    }),
+    examples: [{ code: "GROUP BY" }],
+  }),
+  "cannot-run-script": defineMessage({
+    word: (p: { code: string }): Message => ({
+      what: `kata cannot run \`${p.code}\` in this script.`,
+      action: inEveryFrontEnd(
+        "Write the script's commands and checks as steps, in a `critical atomic script` block.",
+      ),
+    }),
+    examples: [{ code: "cjson.decode" }],
+  }),
+  "script-outside-one-cache": defineMessage({
+    word: (): Message => ({
+      what: "A script is atomic only inside one store such as Redis.",
+      action: inEveryFrontEnd(
+        "Move the other steps out of this block. For an SQL database, use a transaction.",
+      ),
+    }),
+  }),
+  "check-inside-multi": defineMessage({
+    word: (): Message => ({
+      what: "`MULTI` only queues its commands, so nothing can check their replies before `EXEC`.",
+      action: inEveryFrontEnd(
+        "Move this check above `MULTI` or below `EXEC`, or use a `critical atomic script` block.",
+      ),
+    }),
+  }),
+  "name-has-several-values": defineMessage({
+    word: (p: { name: string }): Message => ({
+      what: `\`:${p.name}\` has several values here, but this step takes one.`,
+      action: inEveryFrontEnd(
+        `Write \`IN (:${p.name})\`, or repeat the step in a \`loop each …\` block.`,
+      ),
+    }),
+    examples: [{ name: "seatIds" }],
+  }),
+  "branch-fits-some-rows": defineMessage({
+    word: (): Message => ({
+      what: "This branch's condition is true for only some of the rows that were read.",
+      action: inEveryFrontEnd(
+        "Write it as `stop if <condition>`, which stops if any row meets it.",
+      ),
+    }),
+  }),
+  "job-not-run": defineMessage({
+    word: (p: { box: string; callsProvider: boolean }): Message => ({
+      what: `The outcome may depend on this write by ${p.box}, but kata cannot run a job ${p.callsProvider ? "that calls a provider" : "without a timer"}.`,
+      action: inEveryFrontEnd(
+        "Move the write into its request, or into a job of its own in a `loop every …` block.",
+      ),
+    }),
+    examples: [
+      { box: "Reconciler", callsProvider: true },
+      { box: "Sweeper", callsProvider: false },
+    ],
+  }),
+  "refund-not-run": defineMessage({
+    word: (p: { box: string }): Message => ({
+      what: `A caller can be charged and then turned away. ${p.box} may pay that money back, but kata cannot run a job that calls a provider.`,
+      action: inEveryFrontEnd(
+        "Say what the request itself does: `refund` in an `opt no row changed` block, or `authorize` first and `capture` last.",
+      ),
+    }),
+    examples: [{ box: "Reconciler" }],
+  }),
+  "calls-wait-forever": defineMessage({
+    word: (): Message => ({
+      what: "In one order, each call waits for a lock that the other holds, and no single store can see that.",
+      action: inEveryFrontEnd("Take the locks in the same order in every request."),
+    }),
+  }),
+  "too-many-interleavings": defineMessage({
+    word: (p: { story: string }): Message => ({
+      what: `${p.story} Your steps have more orders for this than kata can try.`,
+      why: "None that it tried fails, but that is no pass.",
+      action: inEveryFrontEnd("Use fewer statements on the contested rows, or fewer retries."),
+    }),
+    examples: [{ story: "Ana and Ben ask for seat 14C, one second apart." }],
+  }),
+};
