@@ -37,10 +37,10 @@ export interface Search {
 
 /** The rows that meet a statement's conditions, in its order. Each is locked only when it is asked for. */
 export function* findRows(context: Context, search: Search): Generator<Match> {
-  const { access, scope, lock, examined } = search;
+  const { access, scope, lock } = search;
   const isStored = access.table !== "" && !context.named.has(access.table);
   if (lock && context.isMysql && isStored) {
-    for (const it of scanAndLock(context, access, lock, scope, examined)) yield [it];
+    for (const it of scanAndLock(context, search, lock)) yield [it];
     return;
   }
   const matches = sortRows(context, access, joinedRows(context, search), scope);
@@ -111,7 +111,7 @@ function tableRows(
 function visibleOf({ session, transaction, isMysql }: Context, stored: StoredRow): Version {
   if (stored.owner === session && stored.written) return finishedOf(stored);
   if (isMysql && transaction.isolation === "read uncommitted" && stored.owner !== session)
-    return newestOf(stored);
+    return stored.enteredKeys === 0 ? finishedOf(stored) : newestOf(stored);
   const older = stored.older?.[session];
   return older === undefined ? stored.committed : older;
 }

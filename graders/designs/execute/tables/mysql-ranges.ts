@@ -1,96 +1,121 @@
 import { CannotRun, type Value } from "../values/value.ts";
-import { Blocked, storedRowsOf, type Context } from "./context.ts";
+import { Blocked, isRepeatable, storedRowsOf, type Context } from "./context.ts";
 import { compareLists, withItem } from "./order.ts";
 import { lockRow } from "./row-locks.ts";
-import { primaryKeyOf, valuesIn, type Row, type Table, type TableKey } from "./schema.ts";
-import { indexedVersionsOf } from "./state.ts";
-import type { LockMode, RangeLock, StoredRow, Version } from "./state.ts";
+import { indexesOf, primaryKeyOf, valuesIn, type Table, type TableKey } from "./schema.ts";
+import { versionsIn, type LockMode, type RangeLock, type StoredRow } from "./state.ts";
 
-/* InnoDB's gap locks, which keep other transactions from adding entries to a part of an index. */
+/* InnoDB's locks in indexes: on the gaps between entries, which stop inserts, and on the entries of secondary indexes. */
 
-/** The columns of an index's entries, which end with the primary key. Without a key, those of the table itself. */
-export function entryColumnsOf(table: Table, key: TableKey | undefined): string[] {
-  return [...new Set([...(key?.columns ?? []), ...primaryKeyOf(table)])];
+export type Entry = readonly Value[];
+
+/** One index of a table, as a running statement sees it. */
+export interface Index {
+  readonly context: Context;
+  readonly table: Table;
+  /** Its place in `indexesOf`. The primary key is 0. */
+  readonly place: number;
+  /** The columns of an entry, which end with the primary key. */
+  readonly columns: readonly string[];
 }
 
-/** The range from the last entry before some leading values to the first entry after them. */
-export function rangeAround(
-  context: Context,
-  table: Table,
-  columns: readonly string[],
-  prefix: readonly Value[],
-): RangeLock {
-  const entries = storedRowsOf(context, table.name)
-    .flatMap((it) => indexedVersionsOf(it.enteredKeys === undefined ? it : { ...it, draft: null }))
-    .map((it) => valuesIn(it, columns))
-    .sort(compareLists);
-  const low = entries.findLast((it) => compareLists(it, prefix) < 0);
-  const high = entries.find((it) => compareLists(it, prefix) > 0);
-  return { table: table.name, columns, low, high };
+export function indexOf(context: Context, table: Table, key?: TableKey): Index {
+  const columns = [...new Set([...(key?.columns ?? []), ...primaryKeyOf(table)])];
+  return { context, table, columns, place: key ? Math.max(0, indexesOf(table).indexOf(key)) : 0 };
 }
 
-export function lockRange({ transaction }: Context, range: RangeLock): void {
-  transaction.ranges = withItem(transaction.ranges, range);
+/** The entries in their order. A row whose key is being changed has several. */
+export function entriesOf(index: Index): { stored: StoredRow; entry: Entry }[] {
+  return storedRowsOf(index.context, index.table.name)
+    .flatMap((stored) =>
+      versionsIn(stored, index.place).map((it) => ({ stored, entry: valuesIn(it, index.columns) })),
+    )
+    .sort((a, b) => compareLists(a.entry, b.entry));
 }
 
-/** Waits if a write adds an entry to a range that another transaction has locked, or removes one from it. */
-export function waitForRanges(
-  context: Context,
-  table: Table,
-  key: TableKey | undefined,
-  before: Version,
-  after: Version,
-): void {
-  const columns = entryColumnsOf(table, key);
-  const [removed, added] = [before, after].map((it) => it && valuesIn(it, columns));
-  if (removed && added && compareLists(removed, added) === 0) return;
-  if (added) refuseUnknownLocks(context, table);
-  const holds = ({ columns: own, low, high }: RangeLock, entry: readonly Value[]): boolean =>
-    own?.join() === columns.join() &&
-    (!low || compareLists(low, entry) < 0) &&
-    (!high || compareLists(entry, high) < 0);
-  const blockers = holdersOf(context, table, (range) =>
-    [removed, added].some((it) => it && holds(range, it)),
+/** The last entry before some leading values, and the first entry after them. */
+export function neighborsOf(index: Index, prefix: Entry): Pick<RangeLock, "low" | "high"> {
+  const entries = entriesOf(index).map((it) => it.entry);
+  return {
+    low: entries.findLast((it) => compareLists(it, prefix) < 0),
+    high: entries.find((it) => compareLists(it, prefix) > 0),
+  };
+}
+
+export function lockRange(index: Index, range: Omit<RangeLock, "table" | "index">): void {
+  const { context, table, place } = index;
+  const { transaction } = context;
+  transaction.ranges = withItem(transaction.ranges, { table: table.name, index: place, ...range });
+}
+
+/** Waits until nobody else has locked the gap that an entry goes into. A gap grows when an entry at its end goes. */
+export function waitForGap(index: Index, entry: Entry): void {
+  refuseUnknownLocks(index);
+  const gap = neighborsOf(index, entry);
+  const isBefore = (a?: Entry, b?: Entry): boolean => !a || !b || compareLists(a, b) < 0;
+  // An entry that the transaction has removed is still there, and is used again.
+  if (entry.length === 0 || !entriesOf(index).some((it) => compareLists(it.entry, entry) === 0))
+    waitFor(index, (it) => !it.mode && isBefore(it.low, gap.high) && isBefore(gap.low, it.high));
+}
+
+/** Waits until an entry of a secondary index could be locked. */
+export function waitForEntry(index: Index, entry: Entry, wanted: LockMode): void {
+  waitFor(
+    index,
+    ({ low = [], mode }) =>
+      mode !== undefined && [mode, wanted].includes("update") && compareLists(low, entry) === 0,
   );
-  if (blockers.length > 0) throw new Blocked(blockers);
+}
+
+/** Locks an entry of a secondary index. One that an open transaction has added or removed is locked with its row. */
+export function lockEntry(index: Index, stored: StoredRow, entry: Entry, mode: LockMode): void {
+  const { committed, written = [], draft } = stored;
+  const isSettled = [committed, ...written, draft].every(
+    (it) => it === undefined || (it && compareLists(valuesIn(it, index.columns), entry) === 0),
+  );
+  if (!isSettled) lockRow(index.context, stored, { mode, ifLocked: "wait" });
+  waitForEntry(index, entry, mode);
+  lockRange(index, { low: entry, mode });
+}
+
+/** Takes the locks with which an insert looks at a row that may be its duplicate, at any isolation level. */
+export function lockDuplicate(index: Index, stored: StoredRow, entry: Entry, mode: LockMode): void {
+  refuseUnknownLocks(index);
+  if (index.place === 0) lockRow(index.context, stored, { mode, ifLocked: "wait" });
+  else {
+    lockRange(index, { low: neighborsOf(index, entry).low, high: entry });
+    lockEntry(index, stored, entry, mode);
+  }
+}
+
+/** Takes back an insert. From repeatable read on, the gaps that its entries leave stay locked. */
+export function undoInsert(context: Context, table: Table, stored: StoredRow): void {
+  const { draft, enteredKeys } = stored;
+  stored.draft = undefined;
+  if (!draft || !isRepeatable(context.transaction)) return;
+  for (const key of indexesOf(table).slice(0, enteredKeys)) {
+    const index = indexOf(context, table, key);
+    lockRange(index, neighborsOf(index, valuesIn(draft, index.columns)));
+  }
 }
 
 /** Stops a run that depends on which index the server has picked for another transaction's scan. */
-export function refuseUnknownLocks(context: Context, table: Table): void {
-  if (holdersOf(context, table, (it) => !it.columns).length > 0) throw unknownLocks(table);
+export function refuseUnknownLocks(index: Index): void {
+  if (holdersOf(index, (it) => it.index === undefined).length > 0) throw unknownLocks(index.table);
 }
 
 export function unknownLocks(table: Table): CannotRun {
   return new CannotRun(`next-key locks on ${table.name}`);
 }
 
-/** Takes the locks with which an insert looks at a row that may be its duplicate. */
-export function lockDuplicate(
-  context: Context,
-  table: Table,
-  key: TableKey,
-  stored: StoredRow,
-  row: Row,
-  mode: LockMode,
-): void {
-  const values = valuesIn(row, key.columns);
-  const keepsEntry = [stored.committed, ...(stored.written ?? []), stored.draft].every(
-    (it) => it === undefined || (it && compareLists(valuesIn(it, key.columns), values) === 0),
-  );
-  if (key.kind === "primary" || mode === "update" || !keepsEntry)
-    lockRow(context, stored, { mode, ifLocked: "wait" });
-  if (key.kind === "primary") return;
-  const columns = entryColumnsOf(table, key);
-  lockRange(context, rangeAround(context, table, columns, values));
+function waitFor(index: Index, isInWay: (range: RangeLock) => boolean): void {
+  const blockers = holdersOf(index, (it) => it.index === index.place && isInWay(it));
+  if (blockers.length > 0) throw new Blocked(blockers);
 }
 
-function holdersOf(
-  { state, session }: Context,
-  table: Table,
-  isInWay: (range: RangeLock) => boolean,
-): string[] {
-  return Object.entries(state.transactions)
+function holdersOf({ context, table }: Index, isInWay: (range: RangeLock) => boolean): string[] {
+  return Object.entries(context.state.transactions)
     .filter(([, { ranges }]) => ranges?.some((it) => it.table === table.name && isInWay(it)))
     .map(([name]) => name)
-    .filter((it) => it !== session);
+    .filter((it) => it !== context.session);
 }

@@ -1,144 +1,150 @@
 import { conjunctsOf, nodesOf } from "../../model/expressions.ts";
-import type { Access, Expr } from "../../model/statement.ts";
+import type { Access } from "../../model/statement.ts";
 import type { Scope } from "../values/evaluate.ts";
-import type { Value } from "../values/value.ts";
 import { isRepeatable, isTrue, scopeWith, storedRowsOf } from "./context.ts";
-import type { Context, Examined, NamedRow } from "./context.ts";
-import {
-  entryColumnsOf,
-  lockRange,
-  rangeAround,
-  refuseUnknownLocks,
-  unknownLocks,
-} from "./mysql-ranges.ts";
-import { compareLists, compareValues } from "./order.ts";
+import type { Examined, Context, NamedRow } from "./context.ts";
+import { entriesOf, indexOf, lockEntry, lockRange, neighborsOf } from "./mysql-ranges.ts";
+import { refuseUnknownLocks, unknownLocks, type Entry, type Index } from "./mysql-ranges.ts";
+import { compareLists, compareValues, withItem } from "./order.ts";
 import { bestIndexOf, columnIn, pinnedBy, pinOf, type NamedTable } from "./pinned.ts";
-import { blockersOf, holdsLock, isQueued, lockRow, unlockRow } from "./row-locks.ts";
-import type { Lock } from "./row-locks.ts";
+import { blockersOf, holdsLock, isQueued, lockRow, unlockRow, type Lock } from "./row-locks.ts";
 import { tableOf, valuesIn, type Row } from "./schema.ts";
 import { sortRows } from "./sort-rows.ts";
-import { finishedOf, indexedVersionsOf, type StoredRow, type Version } from "./state.ts";
+import { finishedOf, newestOf, versionsIn, type StoredRow, type Version } from "./state.ts";
 
-interface Scan extends NamedTable {
-  readonly context: Context;
+interface Scan extends NamedTable, Index {
   readonly access: Access;
   readonly lock: Lock;
   readonly scope: Scope;
   readonly examined: Examined | undefined;
+  /** Whether it looks up whole values of a unique key. */
+  readonly isUnique: boolean;
 }
 
 /** InnoDB's reads for writes and locks. They see the newest committed rows, whatever the snapshot sees. */
 export function* scanAndLock(
   context: Context,
-  access: Access,
+  { access, scope, examined }: Pick<Scan, "access" | "scope" | "examined">,
   lock: Lock,
-  scope: Scope,
-  examined: Examined | undefined,
 ): Generator<NamedRow> {
   const table = tableOf(context.schema, access.table);
-  const scan = { context, access, lock, scope, examined, table, name: access.alias ?? table.name };
-  const pinned = pinnedBy(scan, access.condition?.expr, scope);
-  const index = bestIndexOf(table, pinned);
-  if (!index?.isUnique && !hasOnePlan(scan, index?.prefix ?? [])) return yield* scanMatches(scan);
-  const prefixes = (index?.prefix ?? []).reduce<Value[][]>(
+  const name = access.alias ?? table.name;
+  const pinned = pinnedBy({ table, name }, access.condition?.expr, scope);
+  const { key, prefix = [], isUnique = false } = bestIndexOf(table, pinned) ?? {};
+  const scan = { ...indexOf(context, table, key), name, access, lock, scope, examined, isUnique };
+  const lookups = prefix.reduce<Entry[]>(
     (lists, column) => {
       const values = [...new Set(pinned[column])].filter((it) => it !== null).sort(compareValues);
       return lists.flatMap((list) => values.map((it) => [...list, it]));
     },
     [[]],
   );
-  const columns = entryColumnsOf(table, index?.key);
-  const found = prefixes.values().flatMap((it) => scanIndex(scan, columns, it, index?.isUnique));
-  // To sort, the server first reads and locks all rows.
-  if (!access.orderBy) yield* found;
-  else
-    yield* sortRows(
-      context,
-      access,
-      Array.from(found, (it) => [it]),
-      scope,
-    ).flat();
-}
-
-/** Whether no other index, no range and no early end could serve the statement. */
-function hasOnePlan(scan: Scan, prefix: readonly string[]): boolean {
-  const { condition, orderBy, limit } = scan.access;
-  const isLookup = (test: Expr): boolean => prefix.includes(pinOf(scan, test)?.column ?? "");
-  const others = conjunctsOf(condition?.expr).filter((it) => !isLookup(it));
-  const used = [...others, ...(orderBy ?? []).map((it) => it.value)]
+  const { orderBy = [] } = access;
+  const ordered = orderBy.map((it) => columnIn(scan, it.value));
+  const rest = scan.columns.slice(lookups.length === 1 && !isUnique ? prefix.length : 0);
+  const isInOrder = orderBy.every((it, at) => !it.isDescending && ordered[at] === rest[at]);
+  const otherColumns = conjunctsOf(access.condition?.expr)
+    .filter((it) => !prefix.includes(pinOf(scan, it)?.column ?? ""))
     .flatMap(nodesOf)
-    .map((it) => columnIn(scan, it));
-  const isIndexed = scan.table.keys.some(({ columns }) => columns.some((it) => used.includes(it)));
-  return !isIndexed && (orderBy !== undefined || limit === undefined);
-}
-
-/** Locks the entries of an index that start with some values, and from repeatable read on the gaps around them. */
-function* scanIndex(
-  scan: Scan,
-  columns: readonly string[],
-  prefix: readonly Value[],
-  isUnique = false,
-): Generator<NamedRow> {
-  const { context, table, access, lock } = scan;
-  const range = rangeAround(context, table, columns, prefix);
-  const entries = storedRowsOf(context, table.name)
-    .flatMap((stored) => {
-      const entry = indexedVersionsOf(
-        stored.enteredKeys === 0 ? { ...stored, draft: null } : stored,
-      )
-        .map((it) => valuesIn(it, columns))
-        .find((it) => compareLists(it, prefix) === 0);
-      return entry ? { stored, entry } : [];
-    })
-    .sort((a, b) => compareLists(a.entry, b.entry));
-  const locksGaps = isRepeatable(context.transaction) && (!isUnique || entries.length === 0);
-  const resumesAt = entries.findIndex(({ stored }) => isQueued(stored, context.session));
-  const isTableScan = !isUnique && columns.join() === entryColumnsOf(table, undefined).join();
-  let high: readonly Value[] | undefined;
-  try {
-    for (const [at, { stored, entry }] of entries.entries()) {
-      high = entry;
-      if (at < resumesAt && !holdsLock(stored, context.session)) continue;
-      // Below repeatable read, `UPDATE` does not wait for a row whose committed version does not match.
-      const looksFirst = !locksGaps && isTableScan && access.effect === "update";
-      const isLocked = blockersOf(context, stored, lock.mode).length > 0;
-      if (looksFirst && isLocked && !matches(scan, stored, stored.committed)) continue;
-      yield* lockAndRead(scan, stored);
-    }
-    high = range.high;
-  } finally {
-    if (locksGaps) lockRange(context, { ...range, high });
+    .map((it) => columnIn(scan, it))
+    .concat(isInOrder ? [] : ordered[0]);
+  const hasOtherPlan =
+    table.keys.some((it) => otherColumns.includes(it.columns[0] ?? "")) ||
+    otherColumns.includes(scan.columns[prefix.length] ?? "");
+  const found = lookups.values().flatMap((it) => scanIndex(scan, it, lookups.length === 1));
+  if (!isUnique && hasOtherPlan) yield* scanMatches(scan);
+  else if (isInOrder) yield* found;
+  else {
+    // To sort, the server first reads and locks all rows.
+    const all = Array.from(found, (it) => [it]);
+    yield* sortRows(context, access, all, scope).flat();
   }
 }
 
-/** Locks the rows that every plan locks, and marks the table, since a plan may lock any other part of it too. */
+/** Locks the entries of an index that start with some values, and from repeatable read on the gaps around them. */
+function* scanIndex(scan: Scan, prefix: Entry, isOnly: boolean): Generator<NamedRow> {
+  const { context, access, lock, isUnique, place } = scan;
+  const { low, high: end } = neighborsOf(scan, prefix);
+  const found = entriesOf(scan).filter((it) => compareLists(it.entry, prefix) === 0);
+  const entries = new Map(found.map((it) => [it.stored, it.entry]));
+  // A lookup in a unique key locks no gap if it finds its row. In a secondary index, a deleted row does not count.
+  const findsRow = found.some(({ stored, entry }) => {
+    const row = newestOf(stored);
+    return place === 0 || (row && compareLists(valuesIn(row, scan.columns), entry) === 0);
+  });
+  const locksGaps = isRepeatable(context.transaction) && !(isUnique && findsRow);
+  // Below repeatable read, `UPDATE` does not wait for a row whose committed version does not match.
+  const looksFirst = !locksGaps && !isUnique && place === 0 && access.effect === "update";
+  const resumesAt = [...entries.keys()].findIndex((it) => isQueued(it, context.session));
+  let high: Entry | undefined;
+  try {
+    for (const [at, [stored, entry]] of [...entries].entries()) {
+      high = entry;
+      if (at < resumesAt && !holdsLock(stored, context.session)) continue;
+      const isLocked = blockersOf(context, stored, lock.mode).length > 0;
+      if (looksFirst && isLocked && !matches(scan, stored, stored.committed)) continue;
+
+      yield* lockAndRead(
+        scan,
+        stored,
+        place > 0 ? entry : undefined,
+        isUnique && isOnly && access.effect === "read",
+      );
+    }
+    high = end;
+  } finally {
+    if (locksGaps) lockRange(scan, { low, high });
+  }
+}
+
+/**
+ * Runs a scan for which the server can pick among plans. It locks the rows that every plan locks, and marks the table,
+ * since a plan may lock any other part of it too.
+ */
 function* scanMatches(scan: Scan): Generator<NamedRow> {
   const { context, table, name, access, lock, scope } = scan;
-  const isOpen = context.transaction.status === "open";
+  const { transaction } = context;
+  const isOpen = transaction.status === "open";
+  // A statement that commits by itself would only be delayed by a lock that another plan meets.
+  const dependsOnPlan = lock.ifLocked === "fail" || (isOpen && lock.ifLocked === "wait");
+  if (lock.ifLocked !== "wait") refuseUnknownLocks(scan);
   const candidates = storedRowsOf(context, table.name).flatMap((stored) => {
     const isLocked = blockersOf(context, stored, lock.mode).length > 0;
-    const versions = isLocked ? indexedVersionsOf(stored) : [finishedOf(stored)];
+    const versions = isLocked ? versionsIn(stored) : [finishedOf(stored)];
     const row = versions.find((it) => matches(scan, stored, it));
-    if (!row && isLocked && isOpen && lock.ifLocked !== "skip") throw unknownLocks(table);
+    if (!row && isLocked && dependsOnPlan) throw unknownLocks(table);
     return row ? [[{ name, row, stored }] as const] : [];
   });
-  if (isOpen && isRepeatable(context.transaction)) lockRange(context, { table: table.name });
+  if (isOpen && isRepeatable(transaction))
+    transaction.ranges = withItem(transaction.ranges, { table: table.name });
   for (const [{ stored }] of sortRows(context, access, candidates, scope))
     yield* lockAndRead(scan, stored);
 }
 
-/** Below repeatable read, a row that does not match is unlocked again, unless the statement has waited for it. */
-function* lockAndRead(scan: Scan, stored: StoredRow): Generator<NamedRow> {
-  const { context, table, name, lock } = scan;
+/** Below repeatable read, a row that does not match is unlocked again, unless it was waited for or read by its key. */
+function* lockAndRead(
+  scan: Scan,
+  stored: StoredRow,
+  secondaryEntry?: Entry,
+  isLookup = false,
+): Generator<NamedRow> {
+  const { context, name, lock } = scan;
   const { session, transaction } = context;
-  const keepsLock =
-    isRepeatable(transaction) || holdsLock(stored, session) || isQueued(stored, session);
-  if (!holdsLock(stored, session) && lock.ifLocked !== "skip")
-    if (blockersOf(context, stored, lock.mode).length === 0) refuseUnknownLocks(context, table);
+  const isHeld = holdsLock(stored, session);
+
+  const keepsLock = isRepeatable(transaction) || isHeld || isLookup || isQueued(stored, session);
+  const isFree = blockersOf(context, stored, lock.mode).length === 0;
+  if (!isHeld && isFree) refuseUnknownLocks(scan);
+  const { ranges } = transaction;
+  if (secondaryEntry && (isFree || lock.ifLocked === "wait"))
+    lockEntry(scan, stored, secondaryEntry, lock.mode);
   if (!lockRow(context, stored, lock)) return;
   const row = finishedOf(stored);
   if (matches(scan, stored, row)) yield { name, row, stored };
-  else if (!keepsLock) unlockRow(stored, session);
+  else if (!keepsLock) {
+    unlockRow(stored, session);
+    transaction.ranges = ranges;
+  }
 }
 
 function matches(scan: Scan, stored: StoredRow, row: Version): row is Row {

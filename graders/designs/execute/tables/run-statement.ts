@@ -2,11 +2,12 @@ import { innerStatementsOf } from "../../model/expressions.ts";
 import type { StoreError } from "../../model/run.ts";
 import type { Access } from "../../model/statement.ts";
 import { CannotRun } from "../values/value.ts";
-import { Blocked, Rejected, type Context, type Examined } from "./context.ts";
+import { Blocked, Rejected, storedRowsOf, type Context, type Examined } from "./context.ts";
 import { rowOf } from "./find-rows.ts";
+import { undoInsert } from "./mysql-ranges.ts";
 import { runAccess } from "./run-access.ts";
 import type { Client, Outcome, Schema } from "./schema.ts";
-import type { State } from "./state.ts";
+import { finishedOf, type State } from "./state.ts";
 import {
   allRowsOf,
   deadlockOf,
@@ -79,18 +80,34 @@ function wait(context: Context, sessions: readonly string[]): Outcome | undefine
   transaction.progress = progress;
   const cycle = deadlockOf(state, session);
   if (cycle.length === 0) return { kind: "waits", forSession: sessions[0] ?? "" };
-  // MySQL rolls back the transaction that has done least.
-  const writesOf = (name: string): number =>
-    allRowsOf(state)
-      .filter((it) => it.owner === name)
-      .flatMap(({ written = [], draft, enteredKeys }) =>
-        draft === undefined || enteredKeys === 0 ? written : [...written, draft],
-      ).length;
-  const [victim = session] = isMysql ? cycle.sort((a, b) => writesOf(a) - writesOf(b)) : [];
+  const victim = isMysql ? victimOf(state, cycle) : session;
   if (victim === session) return fail(context, "deadlock");
   endTransaction(state, victim, false);
   state.transactions[victim] = { isolation: "repeatable read", status: "single", isVictim: true };
   return undefined;
+}
+
+/** MySQL rolls back the transaction with the fewest writes and locks. Of equals, it takes the one that closes the cycle. */
+function victimOf(state: State, cycle: readonly string[]): string {
+  const rows = allRowsOf(state);
+  const weights = cycle.map((name) => {
+    const owned = rows.filter((it) => it.owner === name);
+    const drafts = owned.filter((it) => it.draft !== undefined && it.enteredKeys !== 0);
+    return [
+      owned.flatMap((it) => it.written ?? []).length + drafts.length,
+      Math.sign(owned.filter((it) => it.committed).length),
+      Number(rows.some((it) => it.sharers?.includes(name))),
+      Math.sign(state.transactions[name]?.ranges?.length ?? 0),
+    ];
+  });
+  const at = weights.findIndex(
+    (own, place) =>
+      (place === 0 || (own[0] ?? 0) < (weights[0]?.[0] ?? 0)) &&
+      weights.every((other) => own.every((count, kind) => count <= (other[kind] ?? 0))),
+  );
+  const victim = cycle[at];
+  if (victim === undefined) throw new CannotRun("a deadlock of unlike transactions");
+  return victim;
 }
 
 /** An error takes back the statement in MySQL, and the whole transaction in PostgreSQL, which then refuses all else. */
@@ -98,6 +115,9 @@ function fail(context: Context, error: StoreError): Outcome {
   const { state, session, transaction, isMysql } = context;
   const isOpen = transaction.status === "open";
   if (isMysql && isOpen && error !== "deadlock") {
+    for (const table of context.schema.tables)
+      for (const stored of storedRowsOf(context, table.name))
+        if (stored.owner === session && !finishedOf(stored)) undoInsert(context, table, stored);
     undoStatement(state, session);
     finishStatement(context);
   } else {

@@ -72,9 +72,14 @@ export function primaryKeyOf(table: Table): readonly string[] {
   return table.keys.find((it) => it.kind === "primary")?.columns ?? [];
 }
 
-/** The primary key, and then the other unique keys, in the order in which a server checks them. */
-export function uniqueKeysOf(table: Table): TableKey[] {
-  return ["primary", "unique"].flatMap((kind) => table.keys.filter((it) => it.kind === kind));
+/** The keys in the order in which a server writes them. A table without a primary key has one without columns. */
+export function indexesOf({ keys }: Table): TableKey[] {
+  const ofKind = (kind: string): TableKey[] => keys.filter((it) => it.kind === kind);
+  return [
+    ofKind("primary")[0] ?? { kind: "index", columns: [] },
+    ...ofKind("unique"),
+    ...ofKind("index"),
+  ];
 }
 
 export function valuesIn(row: Row, columns: readonly string[]): Value[] {

@@ -1,8 +1,8 @@
-import { Rejected, type Context } from "./context.ts";
+import { Rejected, storedRowsOf, type Context } from "./context.ts";
 import { compareValues, withItem } from "./order.ts";
 import { bestIndexOf } from "./pinned.ts";
 import type { Row, Table } from "./schema.ts";
-import type { Footprint, Pinned, State, Version } from "./state.ts";
+import { anyVersionOf, type Footprint, type Pinned, type State, type Version } from "./state.ts";
 
 /*
  * PostgreSQL's serializable snapshot isolation. A read covers the keys that it looks up in an index, or else its whole
@@ -16,7 +16,9 @@ export function noteRead(context: Context, table: Table, pinned: Pinned): void {
   const where = Object.fromEntries(prefix.map((it) => [it, pinned[it] ?? []]));
   const reads = withItem(footprint.reads, { table: table.name, where });
   context.transaction.footprint = { ...footprint, reads };
-  failIfVictim(context);
+  // A server notices the failure only when it comes upon a row.
+  const rows = storedRowsOf(context, table.name).map(anyVersionOf);
+  if (rows.some((it) => it && isCovered(it, where))) failIfVictim(context);
 }
 
 export function noteWrite(context: Context, table: Table, versions: readonly Version[]): void {

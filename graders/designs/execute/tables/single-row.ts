@@ -8,7 +8,7 @@ import { pinnedBy } from "./pinned.ts";
 import { primaryKeyOf, type Row, type Schema } from "./schema.ts";
 import { isCovered } from "./serializable.ts";
 import { newestOf, type State, type StoredRow } from "./state.ts";
-import { storeRow } from "./store-row.ts";
+
 import { assigned, changeRows, insertRows, type Write } from "./write.ts";
 
 /* Stores without transactions. Each statement is atomic, so none ever waits. */
@@ -59,7 +59,7 @@ function createMissing(write: Write): Match[] {
   if (!isTrue(condition?.expr, scopeWith(scope, empty))) return [];
   const row = assigned(write, set, empty);
   // Such a row exists only while one of its other columns has a value.
-  storeRow(write, undefined, row).expiresAt = { "": 0 };
+  rows.push({ committed: null, owner: context.session, draft: row, expiresAt: { "": 0 } });
   return [[{ name: table.name, row }]];
 }
 

@@ -17,7 +17,7 @@ export interface StoredRow {
   written?: readonly Version[] | undefined;
   /** The version from the owner's running statement. */
   draft?: Version | undefined;
-  /** How many unique keys hold the draft, while it waits for the next one. */
+  /** How many indexes hold the draft, while it waits for the next one. */
   enteredKeys?: number | undefined;
   sharers?: readonly string[] | undefined;
   /** The sessions that wait for a lock, first come first. Only MySQL keeps this order. */
@@ -28,13 +28,15 @@ export interface StoredRow {
   expiresAt?: Readonly<Record<string, number>> | undefined;
 }
 
-/** A part of an index that MySQL has locked. Its ends are entries that lie outside it, and an absent end is open. */
+/** A gap between two entries of an index that MySQL has locked, or with a `mode` the entry `low` itself. */
 export interface RangeLock {
   readonly table: string;
-  /** Absent if kata does not know which part of the table is locked. */
-  readonly columns?: readonly string[];
+  /** A place in `indexesOf`. Absent if kata does not know which part of the table is locked. */
+  readonly index?: number;
+  /** An absent end is open. */
   readonly low?: readonly Value[] | undefined;
   readonly high?: readonly Value[] | undefined;
+  readonly mode?: LockMode;
 }
 
 /** What a serializable transaction of PostgreSQL has read and written. */
@@ -119,15 +121,16 @@ export function databaseOf(schema: Schema, state: State): Database {
   };
 }
 
-/** The committed version and the owner's, which are those that an index holds. */
-export function indexedVersionsOf({ committed, written = [], draft }: StoredRow): Row[] {
-  return [committed, ...written, draft ?? null].filter((it) => it !== null);
+/** The versions that an index holds: the committed one and the owner's. `place` is the index's in `indexesOf`. */
+export function versionsIn(stored: StoredRow, place = -1): Row[] {
+  const { committed, written = [], draft = null, enteredKeys = Infinity } = stored;
+  return [committed, ...written, enteredKeys > place ? draft : null].filter((it) => it !== null);
 }
 
 export function anyVersionOf(stored: StoredRow): Row | undefined {
   return (
     stored.committed ??
-    indexedVersionsOf(stored)[0] ??
+    versionsIn(stored)[0] ??
     Object.values(stored.older ?? {}).find((it) => it !== null)
   );
 }

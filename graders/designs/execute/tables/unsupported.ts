@@ -114,8 +114,8 @@ function inSql({ product }: Schema, access: Access): Part[] {
     expiry && expiry.kind !== "never" && "TTL",
     isCompareAndSet && language === "sql" && "IF",
     product === "other-sql" && lock && lockText(lock),
-    !isMysql && lock && isAggregate(access) && `an aggregate ${lockText(lock)}`,
-    isMysql && joins && (lock !== undefined || isChange) && "JOIN with locks",
+    !isMysql && lock && isAggregate(access) && `count() … ${lockText(lock)}`,
+    isMysql && joins && (lock !== undefined || isChange) && "JOIN",
     isMysql && isChange && readsOwnTable && `(SELECT … FROM ${access.table})`,
   ];
 }

@@ -6,10 +6,10 @@ import { isRepeatable, isTrue, nextNumber, Rejected, scopeWith, storedRowsOf } f
 import type { Examined, NamedRow, Relation } from "./context.ts";
 import { findRows, hasChanged, rowOf, type Match } from "./find-rows.ts";
 import { isPassed, lockRow, WRITE_LOCK } from "./row-locks.ts";
-import { primaryKeyOf, uniqueKeysOf, type Row, type Table, type TableKey } from "./schema.ts";
+import { indexesOf, primaryKeyOf, type Row, type Table, type TableKey } from "./schema.ts";
 import { limited } from "./sort-rows.ts";
-import { indexedVersionsOf, newestOf, type StoredRow } from "./state.ts";
-import { findDuplicate, storeRow, type Target } from "./store-row.ts";
+import { newestOf, versionsIn, type StoredRow } from "./state.ts";
+import { addRow, findDuplicate, storeVersion, type Target } from "./store-row.ts";
 
 export interface Write extends Target {
   readonly access: Access;
@@ -33,7 +33,7 @@ export function changeRows(write: Write): Match[] {
     // A join can find a row twice.
     if (!own?.stored || own.stored.draft !== undefined) continue;
     const row = isDelete ? null : assigned(write, access.set, match);
-    if (!context.isMysql || !isSame(row, own.row)) storeRow(write, own.stored, row);
+    if (!context.isMysql || !isSame(row, own.row)) storeVersion(write, own.stored, row);
     changed.push([{ ...own, row: row ?? own.row }, ...others]);
   }
   return changed;
@@ -69,7 +69,7 @@ function givenRows({ access, table, scope, select }: Write): Row[] {
 export function newRow({ context, table, scope }: Target, given: Row): Row {
   return completeRow(table, given, scope, (): Value => {
     const [key = ""] = primaryKeyOf(table);
-    const used = storedRowsOf(context, table.name).flatMap(indexedVersionsOf);
+    const used = storedRowsOf(context, table.name).flatMap((it) => versionsIn(it));
     return nextNumber(context, table.name, Math.max(0, ...used.map((it) => Number(it[key]) || 0)));
   });
 }
@@ -86,13 +86,15 @@ function insertRow(write: Write, row: Row, label: string): Row | undefined {
     // MySQL's `INSERT IGNORE` goes on here, and its `ON DUPLICATE KEY UPDATE id = id` fails. Both parse alike.
     throw context.isMysql && keepsRow ? new CannotRun("INSERT IGNORE") : error;
   }
+  const mode = onConflict && !keepsRow ? "update" : "share";
+  // PostgreSQL looks for a conflict first. MySQL tries to insert, and acts on a duplicate in any key.
   let stored: StoredRow | undefined;
-  for (const key of onConflict ? arbitersOf(table, onConflict) : [])
-    stored ??= findDuplicate(write, key, row, keepsRow ? "share" : "update");
-  if (!onConflict || !stored) {
-    storeRow(write, undefined, row);
-    return row;
-  }
+  for (const key of onConflict && !context.isMysql ? arbitersOf(table, onConflict) : [])
+    stored ??= findDuplicate(write, key, row, mode);
+  const canAct = stored !== undefined || context.isMysql;
+  stored ??= addRow(write, row, mode);
+  if (!stored) return row;
+  if (!onConflict || !canAct) throw new Rejected("duplicate");
   if (!keepsRow) lockRow(context, stored, WRITE_LOCK);
   if (!context.isMysql) {
     if (isRepeatable(context.transaction) && hasChanged(context, stored))
@@ -110,19 +112,21 @@ function insertRow(write: Write, row: Row, label: string): Row | undefined {
   if (!isTrue(onConflict.condition?.expr, scopeWith(scope, match))) return undefined;
   const updated = assigned(write, onConflict.set, match);
   if (context.isMysql && isSame(updated, old)) return access.effect === "replace" ? old : undefined;
-  storeRow(write, stored, updated);
+  storeVersion(write, stored, updated);
   return updated;
 }
 
 /** The unique keys on which `ON CONFLICT` acts. A partial index counts only if the statement has its `WHERE`. */
 export function arbitersOf(table: Table, { columns, indexCondition }: OnConflict): TableKey[] {
-  return uniqueKeysOf(table).filter(
-    (key) =>
-      columns.length === 0 ||
-      (key.columns.length === columns.length &&
-        key.columns.every((it) => columns.includes(it)) &&
-        (!key.condition || indexCondition)),
-  );
+  return indexesOf(table)
+    .filter((key) => key.kind !== "index")
+    .filter(
+      (key) =>
+        columns.length === 0 ||
+        (key.columns.length === columns.length &&
+          key.columns.every((it) => columns.includes(it)) &&
+          (!key.condition || indexCondition)),
+    );
 }
 
 function replacing(table: Table): OnConflict {

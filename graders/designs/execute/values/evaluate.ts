@@ -1,4 +1,4 @@
-import { nodesOf } from "../../model/expressions.ts";
+import { constant, nodesOf } from "../../model/expressions.ts";
 import type { Access, Expr, Operator } from "../../model/statement.ts";
 import { CALCULATIONS, compare, convert, DECIMAL_TYPE, FUNCTIONS, truthOf } from "./functions.ts";
 import { CannotRun, type Value } from "./value.ts";
@@ -75,7 +75,8 @@ export function unsupportedPartOf(expr: Expr): string | undefined {
 
 function evaluateOperation(op: Operator, args: readonly Expr[], scope: Scope): Value {
   const [first] = args;
-  if (op === "exists" && first?.kind === "query") return rowsOf(first.query, scope).length > 0;
+  if (op === "exists" && first?.kind === "query")
+    return rowsOf({ limit: constant(1), ...first.query }, scope).length > 0;
   if (op === "case") return evaluateCase(args, scope);
   if (op === "and" || op === "or") return evaluateLogic(op === "or", args, scope);
   if (first && (op === "in" || op in ORDERS)) {
