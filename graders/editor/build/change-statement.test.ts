@@ -88,6 +88,13 @@ test("Redis commands share their key, and join as one script", () => {
   expect(build.splitScript(picks.text, picks.place.at)).not.toContain("critical");
 });
 
+test("a typed command keeps the name of its reply", () => {
+  const picks = start().step("write", "holds", "Redis");
+  picks.do((it) => build.applyLine("n = INCR holds:{userId}, and stop if n > 4", it));
+  picks.do((it) => build.setCommand(it, picks.own.command!.with(1, "holds:{seatId}")));
+  expect(picks.place.at.text).toBe("n = INCR holds:{seatId}, and stop if n > 4");
+});
+
 test("a provider's action stays through other picks", () => {
   const picks = start().provider("charge").clause("timeout", "2s");
   picks.do((it) => build.setProviderAction(it, "authorize"));

@@ -25,7 +25,7 @@ import {
 import type { StepPlace } from "../line/write-label.ts";
 import { writeStep } from "./change-step.ts";
 import { isExecuted } from "./request-values.ts";
-import { actionIn, hasOwnCode, slotsOf } from "./statement-slots.ts";
+import { actionIn, hasOwnCode, RESULT_NAME, slotsOf } from "./statement-slots.ts";
 
 /* Editor actions that change a statement's values, condition, check or Redis command. Its other text stays. */
 
@@ -85,7 +85,7 @@ export function setCommand(place: StepPlace, command: readonly string[]): Applie
   const [old] = slotsOf(place.at, read).command ?? [];
   const code = codeOf(place.at, read);
   if (code !== undefined && old === command[0])
-    return writeStatement(place, withCode(place, code, command.join(" ")));
+    return writeStatement(place, withCode(place, code.replace(RESULT_NAME, ""), command.join(" ")));
   const kept = [...read.attributes].filter(
     ([name]) =>
       !["mode", "set", "where", "if", "guard", "column", "ttl", "onConflict"].includes(name),

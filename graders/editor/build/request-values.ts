@@ -19,13 +19,10 @@ export function isExecuted({ subject, diagram }: LinePlace): boolean {
   return setup !== undefined && (diagram.isJob || Object.hasOwn(setup.requests, diagram.id));
 }
 
-/** A job has no caller, so it gets only the inputs that follow from the problem's numbers. */
 export function inputsAt({ subject: { system, task }, diagram }: LinePlace): NamedValue[] {
   const { inputs = {}, requests = {} } = task.scenarioSetup ?? {};
   return Object.entries(inputs)
-    .filter(([name, { formula }]) =>
-      diagram.isJob ? formula !== undefined : requests[diagram.id]?.inputs.includes(name),
-    )
+    .filter(([name]) => requests[diagram.id]?.inputs.includes(name))
     .map(([name, { is, listOf, formula }]) => {
       const isDuration = system.assumptions[String(formula)]?.kind === "duration";
       return { name, meaning: is, kind: listOf ? "list" : isDuration ? "duration" : "single" };

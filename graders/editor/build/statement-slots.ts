@@ -26,6 +26,9 @@ export interface StatementSlots {
   readonly command: readonly string[] | undefined;
 }
 
+/** Matches the name that a statement gives its reply, as in `n = INCR hits`. */
+export const RESULT_NAME: RegExp = /^\w+ = /;
+
 export const CHECK_ACTIONS: Readonly<Record<string, string>> = {
   "stop if": "Refuses the request if the test is true",
   "stop unless": "Goes on only if the test is true",
@@ -56,7 +59,7 @@ export function slotsOf(step: Pick<BoardStep, "text">, part: ReadPart): Statemen
   const { statement, verb } = part;
   if (statement?.kind !== "access" || !isAccess(verb)) return empty;
   const code = codeOf(step, part);
-  if (statement.command !== undefined) return { ...empty, command: argumentsOf(code ?? "") };
+  if (statement.command !== undefined) return { ...empty, command: argumentsOf((code ?? "").replace(RESULT_NAME, "")) };
   if (code !== undefined && hasOwnCode(part, code))
     return { ...empty, set: assignmentsIn(code), where: testsIn(code) };
   return {
@@ -71,7 +74,7 @@ export function slotsOf(step: Pick<BoardStep, "text">, part: ReadPart): Statemen
 /** Whether SQL has all values of its statement. Words or brackets after it can add more: `…, only if n > 0`. */
 export function hasOwnCode({ statement }: ReadPart, code: string): boolean {
   if (statement?.kind !== "access" || statement.language !== "sql") return false;
-  const parsed = parseSql(code.replace(/^\w+ = /, ""));
+  const parsed = parseSql(code.replace(RESULT_NAME, ""));
   return (
     parsed?.kind !== "access" ||
     parsed.table !== statement.table ||
