@@ -99,6 +99,7 @@ test("a provider's action stays through other picks", () => {
   const picks = start().provider("charge").clause("timeout", "2s");
   picks.do((it) => build.setProviderAction(it, "authorize"));
   expect(picks.place.at.text).toBe("authorize with a timeout of 2s");
+  expect(picks.do((it) => build.applyLine("capture", it)).place.at.text).toBe("capture");
 });
 
 test("a check in a note moves, is wrapped and is deleted with its step", () => {

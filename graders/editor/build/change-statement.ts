@@ -10,7 +10,7 @@ import { withoutAttribute, withoutRange } from "../../designs/syntax/writer/with
 import { comparisonsIn, printTests, type Test } from "../../designs/syntax/writer/written-tests.ts";
 import { isKeyName } from "../../designs/model/row-tests.ts";
 import { findName } from "../../designs/text/names.ts";
-import { codeOf } from "../edit/step-words.ts";
+import { actionIn, codeOf, RESULT_NAME } from "../edit/step-words.ts";
 import { withoutDerivedGuard } from "../line/add-clauses.ts";
 import { type AppliedLine, placeIn } from "../line/apply-line.ts";
 import { LabelEditor } from "../line/label-editor.ts";
@@ -25,7 +25,7 @@ import {
 import type { StepPlace } from "../line/write-label.ts";
 import { writeStep } from "./change-step.ts";
 import { isExecuted } from "./request-values.ts";
-import { actionIn, hasOwnCode, RESULT_NAME, slotsOf } from "./statement-slots.ts";
+import { hasOwnCode, slotsOf } from "./statement-slots.ts";
 
 /* Editor actions that change a statement's values, condition, check or Redis command. Its other text stays. */
 

@@ -4,7 +4,7 @@ import type { ReadPart } from "../../designs/syntax/reader/reading.ts";
 import { attributesOf } from "../../designs/syntax/reader/statement-attributes.ts";
 import { isAccess } from "../../designs/syntax/reader/verb-table.ts";
 import { statementText } from "../../designs/syntax/writer/edit-statements.ts";
-import { attributesBeside, ownCodeOf } from "../edit/step-words.ts";
+import { actionIn, attributesBeside, ownCodeOf } from "../edit/step-words.ts";
 import { lineOf, type LinePart, type LinePlace, readingAt } from "../line/step-line.ts";
 import type { StepPlace } from "../line/write-label.ts";
 import { type Phrase, SLOT } from "../../designs/syntax/phrases/phrase-table.ts";
@@ -12,7 +12,7 @@ import { takeClauses } from "../../designs/syntax/phrases/take-clauses.ts";
 import { clausesFor, phrasesOf } from "./clause-options.ts";
 import { type Clause, CLAUSES } from "./clause-table.ts";
 import { isExecuted } from "./request-values.ts";
-import { actionIn, slotsOf, type StatementSlots } from "./statement-slots.ts";
+import { slotsOf, type StatementSlots } from "./statement-slots.ts";
 import { verbOfPart } from "./verbs.ts";
 
 /** A step as the editor shows it: a sentence with slots. */

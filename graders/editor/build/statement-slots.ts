@@ -1,4 +1,4 @@
-import { PROVIDER_ACTIONS } from "../../designs/model/run.ts";
+import type { PROVIDER_ACTIONS } from "../../designs/model/run.ts";
 import type { BoardStep } from "../../designs/syntax/board/read-board.ts";
 import { argumentsOf } from "../../designs/syntax/redis/redis-arguments.ts";
 import type { ReadPart } from "../../designs/syntax/reader/reading.ts";
@@ -12,7 +12,7 @@ import {
   readTests,
   type Test,
 } from "../../designs/syntax/writer/written-tests.ts";
-import { codeOf } from "../edit/step-words.ts";
+import { codeOf, RESULT_NAME } from "../edit/step-words.ts";
 
 /** What the editor's slots show of a read, a write or a delete, in the statement's own text. */
 export interface StatementSlots {
@@ -25,9 +25,6 @@ export interface StatementSlots {
   /** A Redis command's name and arguments. */
   readonly command: readonly string[] | undefined;
 }
-
-/** Matches the name that a statement gives its reply, as in `n = INCR hits`. */
-export const RESULT_NAME: RegExp = /^\w+ = /;
 
 export const CHECK_ACTIONS: Readonly<Record<string, string>> = {
   "stop if": "Refuses the request if the test is true",
@@ -44,11 +41,6 @@ export const ACTION_MEANINGS: Readonly<Record<(typeof PROVIDER_ACTIONS)[number],
   refund: "Pays back the money that was taken",
 };
 
-/** The action that a provider's call starts with, or "". */
-export function actionIn(label: string): string {
-  return PROVIDER_ACTIONS.find((it) => new RegExp(`^${it}\\b`, "i").test(label)) ?? "";
-}
-
 export function slotsOf(step: Pick<BoardStep, "text">, part: ReadPart): StatementSlots {
   // A key may be missing, and `result != :userId` is not true for a missing one.
   const usual =
@@ -59,7 +51,8 @@ export function slotsOf(step: Pick<BoardStep, "text">, part: ReadPart): Statemen
   const { statement, verb } = part;
   if (statement?.kind !== "access" || !isAccess(verb)) return empty;
   const code = codeOf(step, part);
-  if (statement.command !== undefined) return { ...empty, command: argumentsOf((code ?? "").replace(RESULT_NAME, "")) };
+  if (statement.command !== undefined)
+    return { ...empty, command: argumentsOf((code ?? "").replace(RESULT_NAME, "")) };
   if (code !== undefined && hasOwnCode(part, code))
     return { ...empty, set: assignmentsIn(code), where: testsIn(code) };
   return {

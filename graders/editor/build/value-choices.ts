@@ -74,7 +74,7 @@ function constantsOf(place: StepPlace, column: string): string[] {
   const data = readingAt(place, place.at).parts[place.part ?? 0]?.data ?? "";
   const defined = findTable(place.text, data)?.columns.find((it) => isSameName(it.name, column));
   const definition = `${defined?.type ?? ""} ${defined?.detail ?? ""}`;
-  const listed = /'|\||enum/i.test(definition)
+  const listed = /['|]|enum|^\(\D/i.test(definition)
     ? (definition.replace(/enum/i, "").match(/'[^']*'|(?<=[(|,] ?)\w+|\w+(?= ?\|)/g) ?? [])
     : [];
   const used = comparisonsIn(testsOn(place.text, data)).filter((it) =>

@@ -1,3 +1,4 @@
+import { PROVIDER_ACTIONS } from "../../designs/model/run.ts";
 import type { BoardStep } from "../../designs/syntax/board/read-board.ts";
 import type { ReadPart } from "../../designs/syntax/reader/reading.ts";
 import { printPart } from "../../designs/syntax/writer/print-step.ts";
@@ -15,6 +16,9 @@ export interface StepWords {
   readonly pairs: readonly (readonly [name: string, value: string])[];
   readonly comment: string;
 }
+
+/** Matches the name that a statement gives its reply, as in `n = INCR hits`. */
+export const RESULT_NAME: RegExp = /^\w+ = /;
 
 export function stepWords(step: BoardStep): StepWords {
   const { parts, ambiguities, ignored, comment } = step.reading;
@@ -42,6 +46,11 @@ export function stepWords(step: BoardStep): StepWords {
 export function gistOf(step: BoardStep): string {
   const { words, comment } = stepWords(step);
   return words || comment;
+}
+
+/** The action that a provider's call starts with, or "". */
+export function actionIn(label: string): string {
+  return PROVIDER_ACTIONS.find((it) => new RegExp(`^${it}\\b`, "i").test(label)) ?? "";
 }
 
 /** The names of the data that a step reads, writes or deletes. */

@@ -1,3 +1,5 @@
+import { splitLabel } from "../../designs/syntax/reader/split-label.ts";
+import { actionIn, RESULT_NAME } from "../edit/step-words.ts";
 import type { Box } from "../../designs/model/design.ts";
 import { CAPACITIES } from "../../designs/problem/capacities.ts";
 import { findName, includesName } from "../../designs/text/names.ts";
@@ -126,7 +128,13 @@ function partialEnds(
 ): PartialEnds {
   const edited = typeof place.at === "number" ? undefined : place.at;
   const verb = sentence.unknownSubject === "" ? sentence.verb : undefined;
-  const hasOwnAction = !label.startsWith("+") && (verb ?? sentence.subject) !== undefined;
+  const isToProvider = own?.kind === "external" && actionIn(label) !== "";
+  const isNamedCode =
+    RESULT_NAME.test(label) && splitLabel(label).statements[0]?.code !== undefined;
+  const hasOwnAction =
+    isToProvider ||
+    isNamedCode ||
+    (!label.startsWith("+") && (verb ?? sentence.subject) !== undefined);
   const staysAtTarget = to === undefined || to.boxes[0] === own || label === "";
   const isClause = edited !== undefined && !hasOwnAction && staysAtTarget;
   return {

@@ -37,7 +37,8 @@ interface ValueProps {
 export function ValueChips({ choices, chosen, onPick }: ValueProps): ReactNode {
   return choices.map(({ text, meaning }) => (
     <Chip key={text} isChosen={chosen.includes(text)} onClick={() => onPick(text)}>
-      {text} {meaning && <small>{meaning}</small>}
+      {text}
+      {meaning && <small> {meaning}</small>}
     </Chip>
   ));
 }

@@ -61,7 +61,9 @@ export function NewStepPane({ focus }: { readonly focus: NewStepFocus }): ReactE
     const [index, said] = [store(applied), lineNotesText(applied.notes)];
     const takesCommand = applied.result && sentenceOf(applied.result).parts[0]?.takesCommand;
     const opens =
-      takesCommand && !place.diagram.isJob ? "command" : firstBlank(board, { target, verb }, isJobStart);
+      takesCommand && !place.diagram.isJob
+        ? "command"
+        : firstBlank(board, { target, verb }, isJobStart);
     if (index === undefined) setNotice(said);
     else show({ kind: "step", index, opens, notice: said }, place.diagram.id);
   };

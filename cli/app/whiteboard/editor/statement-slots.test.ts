@@ -15,7 +15,11 @@ function openStep(data: string, box: string): void {
     .step("write", data, box);
   renderBoard("ticket-booking", "candidate", () => text);
   click("Trace", /Hold seats/);
-  click(screen.getByRole("list", { name: "Steps" }).querySelector("li:last-child button") as HTMLElement);
+  click(
+    screen
+      .getByRole("list", { name: "Steps" })
+      .querySelector("li:last-child button") as HTMLElement,
+  );
 }
 
 test("thirteen clicks state a conditional hold", () => {
@@ -36,6 +40,7 @@ test("a guard leads to its comparison, and a typed colon offers the inputs", () 
   click(/^only if … State/);
   enter("Column and value", "open");
   expect(line()).toBe("update seats where status = 'open'");
+  click("Close");
   fill("Step", `${line()} and holderID = :us`);
   click(/^:userId the fan$/);
   expect(line()).toBe("update seats where status = 'open' and holderID = :userId");
