@@ -2,7 +2,7 @@ import { sizeReasons } from "../calculate/size-reason.ts";
 import { calculateOurs } from "../judge/verdict/our-design.ts";
 import { subjectFor } from "../judge/verdict/subject-for.ts";
 import { answerProse } from "../syntax/answer-prose.ts";
-import { parseDesignFile } from "../syntax/document/parse-worksheet.ts";
+import { parseDesignFile, setupLinesIn } from "../syntax/document/parse-worksheet.ts";
 import { readBoard } from "../syntax/board/read-board.ts";
 import { amountsOf } from "../problem/amounts.ts";
 import type { DesignTask } from "../problem/design-parts.ts";
@@ -96,6 +96,7 @@ export function designRows(
     challenges: task.challenges,
     stepQuestions: questions.filter(({ isAtStep }) => isAtStep),
     boxes: ours === undefined ? "" : boxSection(ours, sizeReasons(ours)).join("\n"),
+    setupLines: setupLinesIn(answer),
     prose: showsOurs ? task.answer.slice(PROSE.exec(task.answer)?.index ?? Infinity).trim() : "",
   };
 }

@@ -1,7 +1,7 @@
 import { readAssumptions } from "../judge/points/estimates/own-assumptions.ts";
 import { calculateOurs } from "../judge/verdict/our-design.ts";
 import type { Subject } from "../judge/verdict/subject.ts";
-import type { Worksheet } from "../syntax/document/parse-worksheet.ts";
+import { setupLinesIn, type Worksheet } from "../syntax/document/parse-worksheet.ts";
 import { type FrontMatter, writeFrontMatter } from "../syntax/document/slots.ts";
 import { modelAnswer } from "../resolve/model-answer.ts";
 import { assumptionValues, type Overrides } from "../problem/assumption-values.ts";
@@ -30,6 +30,7 @@ export function ourSheetLike(
     `## Data model\n\n~~~text\n${dataModel}\n~~~`,
     `## API\n\n~~~text\n${api}\n~~~`,
     `## Boxes\n\n${boxSection(calculateOurs(subject)).join("\n")}`,
+    ...setupLinesIn(task.answer),
     ...task.answer
       .split(/^(?=## )/m)
       .filter((section) => /^## (?:Requests|Background jobs|Questions)/.test(section)),

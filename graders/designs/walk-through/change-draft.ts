@@ -13,7 +13,10 @@ const COLUMNS: ReadonlyMap<string, BoxColumn> = new Map([
   ["regions", "regions"],
 ]);
 
-/** Applies one section's changes to a draft. Components that no section declares come from the reference answer. */
+/**
+ * Applies one section's changes to a draft. Components that no section declares come from the reference answer, and so
+ * do the starting rows.
+ */
 export function changeDraft(
   draft: Draft,
   section: ScriptSection<string>,
@@ -26,6 +29,7 @@ export function changeDraft(
     tables: new Map(draft.tables),
     answers: new Map(draft.answers),
     policy: draft.policy,
+    setup: ours.setup,
   };
   for (const entry of section.entries) {
     const { value, line } = entry;

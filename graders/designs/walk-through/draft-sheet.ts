@@ -29,8 +29,9 @@ export function draftSheet(blank: string, draft: Draft, task: DesignTask, api: s
     ),
   ];
   const filled = fills.reduce((text, fill) => fillBelow(text, ...fill), blank);
-  const policy = draft.policy === undefined ? [] : ["", `policy: ${draft.policy}`];
-  return markPartial(skipEstimates(withBoxTable(filled, [...boxRows(draft), ...policy])));
+  const policy = draft.policy === undefined ? [] : [`policy: ${draft.policy}`];
+  const below = [...policy, ...(draft.setup ?? [])].flatMap((line) => ["", line]);
+  return markPartial(skipEstimates(withBoxTable(filled, [...boxRows(draft), ...below])));
 }
 
 export function withBoxTable(sheet: string, rows: readonly string[]): string {

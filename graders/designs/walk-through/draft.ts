@@ -1,6 +1,7 @@
 import type { BoxColumn } from "../syntax/drawing/read-boxes.ts";
 import { fenceBody } from "../syntax/board/edit-lines.ts";
 import { readBoard } from "../syntax/board/read-board.ts";
+import { setupLinesIn } from "../syntax/document/parse-worksheet.ts";
 import { modelAnswer } from "../resolve/model-answer.ts";
 import type { System } from "../problem/system.ts";
 import { plainLines } from "./apply-diff.ts";
@@ -17,6 +18,8 @@ export interface Draft {
   readonly answers: ReadonlyMap<string, string>;
   /** The text after `policy:` in the worksheet. */
   readonly policy?: string | undefined;
+  /** The `let` and `start:` lines. */
+  readonly setup?: readonly string[] | undefined;
 }
 
 /** The reference answer as a draft. */
@@ -33,6 +36,7 @@ export function ourDraft(system: System, answer: string): Draft {
     ),
     tables: new Map(tables.map((it) => [nameOfTable(it), it])),
     answers: new Map(),
+    setup: setupLinesIn(answer),
   };
 }
 

@@ -22,7 +22,8 @@ export function unsizedAnswer(answerSheet: Worksheet, { answer }: DesignTask): D
 
 /**
  * Merges an author's design file into a worksheet. The file's components, requests and answers replace those of the
- * same name. Its jobs, data model and API sections, if present, each replace the whole section.
+ * same name. Its jobs, data model and API sections, if present, each replace the whole section. Its `let` and
+ * `start:` lines come last, so they override the worksheet's.
  */
 export function withChanges(sheet: DesignSheet, text: string): DesignSheet {
   const { design: own, slots } = parseDesignFile("\n".repeat(CHANGES_LINE_OFFSET) + text);
@@ -51,6 +52,7 @@ export function withChanges(sheet: DesignSheet, text: string): DesignSheet {
           ? boxes
           : [...merged(boxes, own.boxes, (row) => splitRow(row)?.[0]), ...policy],
       policy: own.policy ?? sheet.design.policy ?? [],
+      setup: [...(sheet.design.setup ?? []), ...(own.setup ?? [])],
       requests: [
         ...requests.filter(({ name }) => !own.requests.some((it) => it.name === name)),
         ...own.requests,

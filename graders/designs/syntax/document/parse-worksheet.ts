@@ -62,6 +62,11 @@ export function parseWithBlocks(text: string): { worksheet: Worksheet; blocks: r
   return { worksheet, blocks: all };
 }
 
+/** The `let` and `start:` lines of a design file. */
+export function setupLinesIn(text: string): string[] {
+  return (parseDesignFile(text).design.setup ?? []).map((it) => it.text);
+}
+
 /** Parses a design file by a problem's author. It has only some of a worksheet's sections. */
 export function parseDesignFile(text: string): Required<Worksheet> {
   const { design, rest } = readDesignParts(splitBlocks(linesOf(text), 0, () => {}));
