@@ -103,7 +103,7 @@ export type StepResult =
   | { readonly kind: "error"; readonly error: StoreError }
   /** The statement waits for another actor's lock. It appears again when it continues. */
   | { readonly kind: "waits"; readonly for: string }
-  | { readonly kind: "check"; readonly then: "stops" | "retries" | "enters" | "continues" }
+  | { readonly kind: "check"; readonly effect: "stops" | "retries" | "enters" | "continues" }
   | { readonly kind: "provider"; readonly action: ProviderAction }
   | { readonly kind: "clock"; readonly seconds: number }
   /** `done` is for a statement without a result, such as `BEGIN`. */

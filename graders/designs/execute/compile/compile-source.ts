@@ -1,5 +1,4 @@
 import type { Blueprint } from "../../calculate/blueprint.ts";
-import { nodesOf } from "../../model/expressions.ts";
 import {
   type AccessNode,
   type Arrow,
@@ -10,9 +9,17 @@ import {
 } from "../../model/listing.ts";
 import type { OpenPoint } from "../../model/open-point.ts";
 import { PROVIDER_ACTIONS } from "../../model/run.ts";
-import type { AppCheck, Condition, Expr, TransactionControl } from "../../model/statement.ts";
+import type { AppCheck, TransactionControl } from "../../model/statement.ts";
 import { unsupportedIn } from "../tables/database.ts";
-import { type Analysis, cannotRun, compileAccess, unresolvedIn } from "./compile-access.ts";
+import { type Analysis, cannotRun, compileAccess } from "./compile-access.ts";
+import {
+  askAboutBranch,
+  outcomeOf,
+  pointsInBranch,
+  pointsInTest,
+  testsResultAfter,
+  unclearBranch,
+} from "./branches.ts";
 import { withJoinedSteps } from "./joined-steps.ts";
 import { ownerOf } from "./owners.ts";
 import type { Doubt, Instruction, TestInstruction } from "./program.ts";
@@ -143,24 +150,11 @@ export class SourceCompiler {
         name: QUEUED[action],
         args: [],
         reads: [],
-        onMiss: this.#testsRowsAfter(line) ? "test" : "stop",
+        onMiss: testsResultAfter(this.#source, line) ? "test" : "stop",
       });
     else if (action === "begin" || action === "set")
       this.points.push(...cannotRun(control.unknown ?? [], line));
     else this.#addTransactionControl({ line, from, to }, control);
-  }
-
-  #testsRowsAfter(line: number): boolean {
-    const next = flattened(this.#source.nodes).find(
-      (it) => it.line > line || (it.line === line && it.kind === "check"),
-    );
-    const test =
-      next?.kind === "block"
-        ? next.branches[0]?.test
-        : next?.kind === "check" && "when" in next.check
-          ? next.check.when
-          : undefined;
-    return typeof test === "object" && testsResult(test.expr);
   }
 
   #addTransactionControl(arrow: Arrow, control: TransactionControl): void {
@@ -186,7 +180,7 @@ export class SourceCompiler {
 
   #addCheck(check: AppCheck, line: number): void {
     if (check.action === "let") {
-      this.points.push(...this.#pointsIn(check.value, line));
+      this.points.push(...pointsInTest(this.#source, check.value, line));
       this.code.push({ op: "let", line, name: check.name, value: check.value });
       return;
     }
@@ -194,20 +188,13 @@ export class SourceCompiler {
       return void this.code.push({ op: check.action });
     const { action, when, isNegated = false } = check;
     // Leaving out a check can only let more calls through, so a pass without it is still certain.
-    const [point] = this.#pointsIn(when.expr, line);
+    const [point] = pointsInTest(this.#source, when.expr, line);
     if (point !== undefined) return this.#doubt(point, "anything");
     const otherwise = this.code.length + 2;
     this.code.push(
       { op: "test", line, action, when, isNegated, otherwise, guardsWrite: false },
       { op: action },
     );
-  }
-
-  #pointsIn(expr: Expr, line: number): OpenPoint[] {
-    const isFreeText = nodesOf(expr).some(({ kind }) => kind === "unknown" || kind === "query");
-    return isFreeText
-      ? [{ rule: "state-the-condition", params: { lacks: "test" }, line }]
-      : unresolvedIn(this.#source, expr);
   }
 
   #addBlock(block: BlockNode): void {
@@ -262,7 +249,7 @@ export class SourceCompiler {
 
   #addBranches({ keyword, branches }: BlockNode): void {
     const points = branches.flatMap(({ test, line }) =>
-      typeof test === "string" ? [] : this.#branchPoint(test, line),
+      typeof test === "string" ? [] : pointsInBranch(this.#source, test, line),
     );
     if (points.length > 0) {
       if (this.#matters(branches.flatMap(({ nodes }) => nodes))) this.points.push(...points);
@@ -271,8 +258,7 @@ export class SourceCompiler {
     const jumps: number[] = [];
     for (const { test, nodes, line } of branches) {
       if (test === "failure") {
-        if (this.#matters(nodes))
-          this.#doubt({ rule: "ask-branch", line, answers: BRANCH_ANSWERS }, "lost payment");
+        if (this.#matters(nodes)) this.#doubt(askAboutBranch(line), "lost payment");
         continue;
       }
       const at = this.code.length;
@@ -303,14 +289,6 @@ export class SourceCompiler {
     if (unclear !== undefined) this.points.push({ rule: "ask-outcome", line: unclear.line });
   }
 
-  #branchPoint({ expr }: Condition, line: number): OpenPoint[] {
-    const points = this.#pointsIn(expr, line);
-    const isWords = points.length > 0 && expr.kind !== "op";
-    return isWords || points.some(({ rule }) => rule === "state-the-condition")
-      ? [{ rule: "ask-branch", line, answers: BRANCH_ANSWERS }]
-      : points;
-  }
-
   /** In a job, the steps after a read run once for each row, unless the job draws that loop itself. */
   #needsRowLoop(read: Resolved, rest: readonly ListingNode[]): boolean {
     const used = this.#source.names.used.get(read.node);
@@ -334,32 +312,4 @@ export class SourceCompiler {
     this.add(body, isInBranch);
     this.code[at] = { op: "each", names, end: this.code.push({ op: "next" }) };
   }
-}
-
-const BRANCH_ANSWERS = ["no row changed", "row changed"];
-
-/** Whether a reply's status codes all mean a success, or all a refusal. Undefined if it has none, or both. */
-function outcomeOf(node: ListingNode): boolean | undefined {
-  const outcomes = new Set(node.kind === "reply" ? node.statuses.map((it) => it < 400) : []);
-  return outcomes.size === 1 ? outcomes.has(true) : undefined;
-}
-
-function testsResult(expr: Expr): boolean {
-  return nodesOf(expr).some((it) => it.kind === "column" && /^(?:rows|result)$/i.test(it.name));
-}
-
-/** The branch to ask about if a block decides between a success and a refusal, but does not say which branch is which. */
-function unclearBranch(branches: readonly Branch[]): Branch | undefined {
-  const taken = branches.filter(({ test }) => test !== "failure");
-  const isClear = ({ nodes }: Branch): boolean =>
-    flattened(nodes).some(
-      (it) =>
-        outcomeOf(it) === false ||
-        (it.kind === "check" && it.check.action !== "let") ||
-        (it.kind === "control" && it.control.action === "rollback"),
-    );
-  if (taken.some(isClear) || taken.every(({ test }) => test === "always")) return undefined;
-  return taken.find(({ nodes }) =>
-    nodes.some((it) => it.kind === "reply" && outcomeOf(it) === undefined),
-  );
 }

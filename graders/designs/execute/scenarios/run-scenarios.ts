@@ -10,8 +10,8 @@ import type { Schedule } from "./schedule.ts";
 import { startWorld } from "./start-world.ts";
 import type { Event } from "./world.ts";
 
-/** Maximum number of states in one scenario. Usual designs have a few hundred. */
-const MAX_STATES = 5_000;
+/** Maximum number of states in one scenario. A design with a lock, a transaction and a job has about 130. */
+const MAX_STATES = 1_500;
 const MAX_SHOWN_FAILURES = 5;
 
 /** A scenario that has been run in every order. */
@@ -39,7 +39,6 @@ export function runScenarios(
   plan: Plan,
   schedules: readonly Schedule[],
   setup: ScenarioSetup,
-  maxStates: number = MAX_STATES,
 ): SearchResult {
   let machines: ScenarioMachine[];
   try {
@@ -56,7 +55,7 @@ export function runScenarios(
   }
   const searched = machines.map((machine) => ({
     machine,
-    exploration: explore(machine, maxStates),
+    exploration: explore(machine, MAX_STATES),
   }));
   const failing = searched.filter(({ exploration }) => exploration.failing > 0);
   const inOrder = failing

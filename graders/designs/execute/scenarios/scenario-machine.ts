@@ -5,6 +5,7 @@ import type { Machine, Move } from "../search.ts";
 import { valuesOf } from "./bind.ts";
 import { brokenExpectation } from "./expectations.ts";
 import type { PlannedCall, Schedule, Task } from "./schedule.ts";
+import { crash, takeTurn } from "./take-turn.ts";
 import { Turn } from "./turn.ts";
 import { Undecided } from "./undecided.ts";
 import type { CallState, Event, Process, Values, World } from "./world.ts";
@@ -137,7 +138,8 @@ export class ScenarioMachine implements Machine<State, Choice> {
     const thread = state.threads[at] as Thread;
     if (thread.process === undefined) return { ...started, state: this.#settled(state) };
     const running = new Turn(this.plan, state.world, thread.process);
-    const { world, process, ended, events, isBlocked } = turn < 0 ? running.crash() : running.run();
+    (turn < 0 ? crash : takeTurn)(running);
+    const { world, process, ended, events, isBlocked } = running;
     if (isBlocked && state === from) return undefined;
     const { call } = process;
     const next: State = {

@@ -33,7 +33,7 @@ export function scenarioRunsOf(
   const traces =
     first === undefined
       ? searched.map((it) => traceLike(it, ALTERNATING))
-      : failures.filter((it) => it.machine === first.machine).slice(0, MAX_RUNS);
+      : failures.slice(0, MAX_RUNS);
   const earlier = searched.find(({ machine }) => machine.schedule.scenario.id === like?.scenario);
   const closest = earlier && traceLike(earlier, like?.turns ?? []);
   const others = traces.filter(

@@ -1,0 +1,147 @@
+import type { StepResult } from "../../model/run.ts";
+import {
+  type CommandInstruction,
+  type Instruction,
+  nameKey,
+  type StatementInstruction,
+} from "../compile/program.ts";
+import type { Reply } from "../redis/redis.ts";
+import type { Value } from "../values/value.ts";
+import { bindStatement, rowsNamedBy } from "./bind.ts";
+import { itemsOf, replyResult, sendCommand, sendStatement, wordsOf } from "./connections.ts";
+import { stop } from "./control-flow.ts";
+import type { Turn } from "./turn.ts";
+
+/* Runs the instructions that reach a store, and applies the one default: a miss stops the request, and rolls back. */
+
+type StoreInstruction = StatementInstruction | CommandInstruction;
+type Named = readonly [name: string, values: readonly Value[]];
+
+export function runStatement(turn: Turn, it: StatementInstruction): void {
+  const { plan, world: before, process } = turn;
+  const statement = bindStatement(it.statement, process);
+  const { world, outcome } = sendStatement(plan, before, it.to, statement, process.session);
+  turn.world = world;
+  if (outcome.kind === "waits") return turn.waitFor(outcome.forSession, before);
+  const { rows = [], count = 0, examined = [] } = outcome.kind === "done" ? outcome : {};
+  const columns = it.reads.map((name): Named => [name, rows.map((row) => row[name] ?? null)]);
+  remember(turn, it, count, columns[0]?.[1] ?? [], columns);
+
+  const isRead = statement.effect === "read";
+  const error = outcome.kind === "error" ? outcome.error : undefined;
+  const isMiss = error !== undefined || (!isRead && count < rowsNamedBy(it.statement, process));
+  // Only a duplicate or a broken constraint can be handled. Any other error has ended the transaction.
+  const isFatal =
+    error === "aborted" || (error !== undefined && it.onMiss === "go on" && error !== "duplicate");
+  const stops = isFatal || (isMiss && stopsByDefault(turn, it, error !== undefined));
+  // The default also rolls back a lone statement that has changed only some of its rows.
+  if (stops && count > 0 && !process.transactions.includes(it.to)) turn.world = before;
+  const result: StepResult =
+    outcome.kind === "error" ? outcome : { kind: isRead ? "read" : "changed", rows: count };
+  turn.record(result, { examined, ...(stops && { stopsByDefault: true }) });
+  if (stops) stop(turn);
+  else if (!isRead) noteWrite(turn, it, isMiss && count === 0);
+}
+
+export function runCommand(turn: Turn, it: CommandInstruction): void {
+  const { session, queued, at } = turn.process;
+  const words = wordsOf(it, turn.process, turn.world.nowSeconds);
+  const { world, reply } = sendCommand(turn.world, it.to, words, session);
+  turn.world = world;
+  let isMiss = false;
+  if (it.name === "MULTI") turn.change({ queued: [] });
+  else if (it.name === "DISCARD") turn.change({ queued: undefined });
+  else if (it.name === "EXEC") isMiss = takeReplies(turn, reply);
+  else if (queued === undefined) isMiss = takeReply(turn, it, reply, words[1]);
+  else turn.change({ queued: [...queued, at - 1] });
+  const stops = isMiss && stopsByDefault(turn, it, false);
+  turn.record(replyResult(reply), stops ? { stopsByDefault: true } : {});
+  if (stops) stop(turn);
+  else if (it.missesWith !== undefined || it.name === "EXEC") noteWrite(turn, it, isMiss);
+  else if (turn.process.unclearAt?.isMiss === false) turn.change({ unclearAt: undefined });
+}
+
+export function runControl(turn: Turn, { to, control }: Instruction & { op: "control" }): void {
+  const { plan, world: before, process } = turn;
+  const { world, outcome } = sendStatement(plan, before, to, control, process.session);
+  turn.world = world;
+  if (outcome.kind === "waits") return turn.waitFor(outcome.forSession, before);
+  const others = process.transactions.filter((box) => box !== to);
+  turn.change({ transactions: control.action === "begin" ? [...others, to] : others });
+  if (control.action === "rollback")
+    turn.change({ isSuccess: process.isSuccess ?? false, unclearAt: undefined });
+  turn.record(outcome.kind === "error" ? outcome : { kind: "done" });
+  if (outcome.kind === "error") stop(turn);
+}
+
+export function awaitOwner(turn: Turn, name: string): void {
+  const { world, process } = turn;
+  const holder = world.owners[name];
+  if (holder !== undefined && holder !== process.session) return turn.waitFor(holder, world);
+  turn.world = { ...world, owners: { ...world.owners, [name]: process.session } };
+}
+
+/** Gives the replies of `EXEC` to the queued commands, and returns whether any of them is a miss. */
+function takeReplies(turn: Turn, reply: Reply): boolean {
+  const { queued = [] } = turn.process;
+  const replies = typeof reply === "object" ? (reply ?? []) : [];
+  const misses = replies.map((own, at) =>
+    takeReply(turn, turn.program.code[queued[at] ?? 0] as CommandInstruction, own),
+  );
+  const isMiss = reply === null || misses.includes(true);
+  const read = {
+    ...turn.process.read,
+    rows: [Number(!isMiss)],
+    ...(reply === null && { result: [null] }),
+  };
+  turn.change({ queued: undefined, read });
+  return isMiss;
+}
+
+/** Gives a reply its names, and returns whether it is a miss. */
+function takeReply(turn: Turn, it: CommandInstruction, reply: Reply, key?: string): boolean {
+  const items = itemsOf(reply);
+  const isEmpty = items.every((item) => item === null || item === 0);
+  const isMiss = it.missesWith !== undefined && isEmpty === (it.missesWith === "nothing");
+  const count = Number(it.missesWith === undefined ? !isEmpty : !isMiss);
+  remember(
+    turn,
+    it,
+    count,
+    items,
+    it.reads.map((name, at) => [name, [items[at] ?? null]]),
+  );
+  if (it.missesWith !== undefined && !isMiss && key !== undefined)
+    turn.change({ heldKeys: [...turn.process.heldKeys, key] });
+  return isMiss;
+}
+
+function remember(
+  turn: Turn,
+  { resultName = "result" }: StoreInstruction,
+  count: number,
+  result: readonly Value[],
+  named: readonly Named[],
+): void {
+  const all: Named[] = [["rows", [count]], ["result", result], [resultName, result], ...named];
+  const own = Object.fromEntries(all.map(([name, values]) => [nameKey(name), values]));
+  turn.change({ read: { ...turn.process.read, ...own } });
+}
+
+/** A job that finds nothing to change goes on with its next statement, unless it is working on one row. */
+function stopsByDefault(
+  { program, process }: Turn,
+  { onMiss, op }: StoreInstruction,
+  isError: boolean,
+): boolean {
+  const isWholeJob =
+    program.everySeconds !== undefined && process.loops.length === 0 && op === "statement";
+  return onMiss === "stop" && (isError || !isWholeJob);
+}
+
+/** After a miss that the design tests for, only a reply or a check can say how the call ends. */
+function noteWrite(turn: Turn, { line, onMiss }: StoreInstruction, isMiss: boolean): void {
+  if (isMiss && onMiss === "test") turn.change({ unclearAt: { line, isMiss } });
+  else if (!isMiss && turn.process.unclearAt?.isMiss === false)
+    turn.change({ unclearAt: undefined });
+}
