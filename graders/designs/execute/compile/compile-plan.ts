@@ -247,13 +247,19 @@ function unreturnedInputs(
   return inputs.flatMap(([name, { returnedBy }]): OpenPoint[] => {
     const maker = sources.find(({ kind, request }) => kind === "request" && request === returnedBy);
     if (maker === undefined || returnedBy === undefined || maker.names.knows(name)) return [];
-    const line = sources
-      .flatMap(({ accesses }) => [...accesses.values()])
-      .find((it) => searchesFor(it, name))?.node.line;
+    const all = sources.flatMap(({ accesses }) => [...accesses.values()]);
+    // A later request may use the input as the ID of its own new row, and then look for that row.
+    const inserted = all.filter((it) => inserts(it, name)).map(({ data }) => data);
+    const line = all.find((it) => searchesFor(it, name) && !inserted.includes(it.data))?.node.line;
     return line === undefined
       ? []
       : [{ rule: "input-never-stored", params: { name, request: returnedBy }, line }];
   });
+}
+
+function inserts(access: Resolved, input: string): boolean {
+  if (access.kind === "command" || access.statement.effect !== "insert") return false;
+  return access.statement.set.some(({ value }) => value.kind === "param" && value.name === input);
 }
 
 function searchesFor(access: Resolved, input: string): boolean {
