@@ -23,7 +23,7 @@ import { withoutWholeTask } from "./without-whole-task.ts";
  */
 const BUDGET_RATIOS = { ours: 2, listed: 1.1 };
 /** Rules that cover many unrelated faults. They are left out of `laterRules`, which would excuse all those faults. */
-const BROAD_RULES = new Set(["known-flaw", "box-overloaded", "store-full"]);
+const BROAD_RULES = new Set(["known-flaw", "scenario-fails", "box-overloaded", "store-full"]);
 
 /** Builds a level from a stage's already judged designs. If it cannot be a level, returns the reason for the author. */
 export function buildLevel(stage: StageScene, stages: readonly StageScene[]): Level | string {

@@ -43,7 +43,9 @@ export function faultKey(finding: ReportedFinding, { calculation }: JudgedSheet)
   const request = requestOf(blueprint, finding);
   const { data = finding.asks?.attribute } = (finding.params ?? {}) as { data?: string };
   const topic = headlineKeyOf(blueprint.task, finding.check, finding, request);
-  return [topic, finding.rule, request, data].join(" ");
+  // A challenge has several scenarios, and a design that fails another one has another fault.
+  const story = finding.rule === "scenario-fails" ? [finding.params.story] : [];
+  return [topic, finding.rule, request, data, ...story].join(" ");
 }
 
 /** The goal that a fault keeps from being met. Undefined if the level ignores the fault. */

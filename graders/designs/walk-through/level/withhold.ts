@@ -1,3 +1,4 @@
+import { valuesSetBy } from "../../model/own-values.ts";
 import { parseWorksheet, type Worksheet } from "../../syntax/document/parse-worksheet.ts";
 import { attributesOfLine } from "../../syntax/drawing/line-attributes.ts";
 import { messageIn, withMessage } from "../../syntax/drawing/step-label.ts";
@@ -19,7 +20,9 @@ export function splitTables({ judged, fixes }: StageScene): Withheld["tables"] {
     const entity = subject.system.entities.find((it) => it.id === id);
     used.add(entity === undefined ? name : tableName(entity));
   }
+  const runs = subject.task.scenarioSetup !== undefined;
   const named = [
+    ...(runs ? blueprint.steps.flatMap(valuesSetBy).map(({ column }) => column) : []),
     ...blueprint.steps.map(({ stated, attributes }) => (stated ?? attributes).column),
     ...blueprint.design.boxes.flatMap(({ shardKey }) => shardKey.split(/\W+/)),
     ...Object.values(subject.task.data).flatMap(({ shardKeys }) => Object.keys(shardKeys)),
