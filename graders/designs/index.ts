@@ -144,6 +144,7 @@ export { isAnswerLine } from "./syntax/answers/is-answer-line.ts";
 export { meaningOf } from "./problem/meanings/meanings.ts";
 export { causeText } from "./incidents/incident-messages.ts";
 export { type OpenItem, questionItem, tickItem } from "./advice/agenda/open-items.ts";
+export { isOpenPoint, testedChallenge } from "./advice/agenda/open-points.ts";
 export { checkResult, checksOf } from "./advice/compare/compare-checks.ts";
 export { compareDesigns } from "./advice/compare/compare-designs.ts";
 export { CLEARLY_SLOWER } from "./advice/compare/compare-requests.ts";
@@ -207,15 +208,15 @@ export { searchTrials, type Trials } from "./advice/basis/search-trials.ts";
 export { withBases } from "./advice/basis/with-bases.ts";
 export type {
   CodePiece,
-  Comparison,
   Run,
   RunOrder,
   RunStep,
   Snapshot,
   StartValue,
-  StepResult,
+  StoreError,
   StoredRow,
   Told,
+  WrongStep,
 } from "./model/run.ts";
 export { scenarioRunsOf, setupEdits } from "./judge/verdict/scenario-runs.ts";
 export { type BlockedRun, blockedRunsOf } from "./advice/blocked-runs.ts";

@@ -7,7 +7,11 @@ export { failedIncidentsOf, playWorksheet } from "./play-worksheet.ts";
 export { readWorksheetFile, readWorksheetText } from "./read-worksheet-file.ts";
 export { renderMarkdown, renderReadable } from "./render-markdown.ts";
 export { withBasesOfPasses } from "./bases-of-passes.ts";
-export { blockedRunsOfWorksheet, replayWorksheet } from "./replay-worksheet.ts";
+export {
+  blockedRunsOfWorksheet,
+  failingRunsOfWorksheet,
+  replayWorksheet,
+} from "./replay-worksheet.ts";
 export { reviewWorksheet } from "./review-worksheet.ts";
 export { sheetSubject } from "./sheet-subject.ts";
 export { listPassingEdits, verifyDefinition } from "./verify-definition.ts";

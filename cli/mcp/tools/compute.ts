@@ -1,5 +1,6 @@
 import { z } from "zod";
 import {
+  failingRunsOfWorksheet,
   gradeWorksheet,
   replayWorksheet,
   reviewWorksheet,
@@ -69,12 +70,13 @@ export const COMPUTE = defineTool({
     const options = { threshold: PASS_MARK_PERCENT };
     const report = gradeWorksheet(own.system, sheet, options);
     const review = reviewWorksheet(own.system, sheet, report);
+    const runs = failingRunsOfWorksheet(own.system, sheet, report);
     const replays = replayWorksheet(own.system, sheet, report);
     return worksheetText(
       withBasesOfPasses(own.system, sheet, report),
       own.path,
       { columns: 100, color: false },
-      { review, replays },
+      { review, runs, replays },
     );
   },
 });

@@ -3,6 +3,7 @@ import { withoutControls } from "../../../graders/model/index.ts";
 import { padEnd } from "../text/fit.ts";
 import { textWidth } from "../text/style.ts";
 import { wrap } from "../text/wrap.ts";
+import { EXAMPLE_NOTE } from "./run-words.ts";
 
 const SEPARATOR = " | ";
 const MIN_LANE_WIDTH = 18;
@@ -38,7 +39,7 @@ export function replayTable(replay: Replay, width: number): string[] {
   });
   const widths = [...laneWidths, ...valueWidths];
   return [
-    headingOf(replay),
+    ...wrapped(headingOf(replay), width),
     ...rowLines([...lanes, ...titles], widths),
     widths.map((it) => "-".repeat(it)).join("-+-"),
     ...(stored.length === 0 ? rows.slice(1) : rows).flatMap((row) => rowLines(row, widths)),
@@ -70,7 +71,8 @@ export function replayList(replay: Replay, width: number): string[] {
 }
 
 function headingOf(replay: Replay): string {
-  return "blockedAt" in replay ? "How your design handles it:" : "How it goes wrong:";
+  const title = "blockedAt" in replay ? "How your design handles it" : "How it goes wrong";
+  return `${title} (${EXAMPLE_NOTE}):`;
 }
 
 /** The data's name, with its box if another box keeps the same data. */

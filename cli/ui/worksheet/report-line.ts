@@ -5,6 +5,7 @@ import {
   type IncidentResult,
   type OpenQuestion,
   type Replay,
+  type Run,
   textOf,
 } from "../../../graders/designs/index.ts";
 import { truncate } from "../text/fit.ts";
@@ -40,7 +41,9 @@ export interface ReportLine {
   readonly fault?: Finding;
   /** The question that the item asks, or whose assumed answer it states. */
   readonly question?: OpenQuestion;
-  /** The run that demonstrates `fault`. */
+  /** The executed run that fails with `fault`. */
+  readonly run?: Run;
+  /** An example that demonstrates `fault`. */
   readonly replay?: Replay;
   /** The run of the incident that the design has failed. */
   readonly incident?: IncidentResult;

@@ -11,6 +11,7 @@ import { PageHeader } from "../parts/page-header.tsx";
 import { VerdictCard } from "../report/verdict-card.tsx";
 import { replayTable } from "./replay-lines.ts";
 import { inWords, type ReportLine } from "./report-line.ts";
+import { runLines } from "./run-lines.ts";
 import { ScoreCards, SheetFinding, SheetSection } from "./sheet-report.tsx";
 import { type ReportExtras, wholeReport } from "./whole-report.ts";
 
@@ -60,6 +61,9 @@ export function reportPage(
           {section.lines.map((item, at) => (
             <SheetFinding key={at} {...item} {...inWords(item)} details={detailsOf(item)}>
               {item.code && <pre translate="no">{item.code.join("\n")}</pre>}
+              {item.run && (
+                <pre translate="no">{runLines(item.run, REPLAY_COLUMNS).join("\n")}</pre>
+              )}
               {item.replay && (
                 <pre translate="no">{replayTable(item.replay, REPLAY_COLUMNS).join("\n")}</pre>
               )}

@@ -4,6 +4,7 @@ import {
   type WorksheetReport,
 } from "../../../graders/designs/index.ts";
 import { challengeOf, isDisputed, undisputed } from "./next-step.ts";
+import { runId } from "./run-id.ts";
 import type { ReportExtras } from "./whole-report.ts";
 
 /** What else the reader of a report can do. A brief report names only what helps with its next step. */
@@ -18,7 +19,9 @@ export function tipsFor(report: WorksheetReport, extras: ReportExtras, isBrief: 
           `Stuck? Add --learn ${challenge.id}`,
           `Misjudged? Write a line \`dispute ${challenge.id}: <reason>\` at the end of the worksheet.`,
         ];
-  if (challenge !== undefined && extras.replays?.some((it) => it.challenge === challenge.id))
+  const run = extras.runs?.find((it) => it.challenge === challenge?.id);
+  if (run) tips.unshift(`After your fix, see the same order again: add --replay ${runId(run)}`);
+  else if (challenge !== undefined && extras.replays?.some((it) => it.challenge === challenge.id))
     tips.unshift(`After your fix, see the same run blocked: add --replay ${challenge.id}`);
   const assumed = design?.assumptions.filter(({ how }) => how !== "read") ?? [];
   const settings = new Set(

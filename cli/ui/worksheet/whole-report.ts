@@ -4,6 +4,7 @@ import {
   type IncidentResult,
   NO_REVIEW,
   type Review,
+  type Run,
   type WorksheetReport,
 } from "../../../graders/designs/index.ts";
 import { challengeSection, countLine } from "./challenge-lines.ts";
@@ -40,6 +41,8 @@ const READINGS: readonly SectionId[] = [
 /** What a report says beyond the grade. */
 export interface ReportExtras {
   readonly review?: Review;
+  /** The failing runs of the challenges' scenarios, each challenge's simplest first. */
+  readonly runs?: readonly Run[];
   readonly replays?: readonly FindingReplay[];
   /** The runs of the failed incidents, by the IDs of their checks. */
   readonly incidents?: ReadonlyMap<string, IncidentResult>;
@@ -92,14 +95,16 @@ function withoutReadings(section: ReportSection): ReportSection | [] {
   return lines.length === 0 ? [] : { ...section, lines };
 }
 
-/** Puts the failed incidents and the first few replays under their findings. */
+/** Puts the failing runs, the failed incidents and the first few replays under their findings. */
 export function withRuns(
   sections: readonly ReportSection[],
-  { replays = [], incidents, isBrief }: ReportExtras,
+  { runs = [], replays = [], incidents, isBrief }: ReportExtras,
 ): ReportSection[] {
   let shown = 0;
   const withRun = (item: ReportLine): ReportLine => {
     const { fault, id = "" } = item;
+    const run = runs.find(({ challenge }) => challenge === fault?.challenge);
+    if (run && fault?.rule === "scenario-fails") return { ...item, run };
     const incident = incidents?.get(id.replace(/^design\./, ""));
     if (fault !== undefined && incident !== undefined) return { ...item, incident };
     if (fault === undefined || (shown === MAX_REPLAYS && isBrief !== true)) return item;

@@ -1,4 +1,4 @@
-import type { IncidentResult, Replay, WorksheetReport } from "../../../graders/designs/index.ts";
+import type { IncidentResult, WorksheetReport } from "../../../graders/designs/index.ts";
 import { withoutControls } from "../../../graders/model/index.ts";
 import type { CliContext } from "../../context.ts";
 import { chartLines } from "../incident/chart-lines.ts";
@@ -12,6 +12,7 @@ import type { ReportSection } from "./report-sections.ts";
 import type { ScoreRow } from "./report-summary.ts";
 import { type ReportExtras, wholeReport } from "./whole-report.ts";
 import { tipsFor } from "./report-tips.ts";
+import { runLines } from "./run-lines.ts";
 
 type TextContext = Pick<CliContext, "columns" | "color">;
 
@@ -95,8 +96,9 @@ export function sectionText(
   style: Style,
 ): string {
   const colors = { good: style.green, bad: style.red, warning: style.yellow, part: style.yellow };
+  const layOut = isPlain() ? replayList : replayTable;
   const shown = lines.flatMap((item) => {
-    const { mark, more, replay, incident, steps = [], stepNotes = [], code = [] } = item;
+    const { mark, more, run, replay, incident, steps = [], stepNotes = [], code = [] } = item;
     const color = mark === "none" ? (it: string) => it : colors[mark];
     const isDashed = id === "notChecked" || (id === "challenges" && mark === "none");
     const sign = isDashed ? "-" : color(MARKS[mark]);
@@ -106,7 +108,8 @@ export function sectionText(
       wrap(withoutControls(headline(item, "terminal") + name), width, `  ${sign} `, "    "),
       ...steps.map((step, at) => stepText(step, stepNotes[at] ?? "", width, style)),
       ...code.map((line) => `      ${style.bold(withoutControls(line))}`),
-      ...(replay === undefined ? [] : replayLines(replay, width)),
+      ...(run === undefined ? [] : indented(runLines(run, width - INDENT.length))),
+      ...(replay === undefined ? [] : indented(layOut(replay, width - INDENT.length))),
       ...(incident === undefined ? [] : incidentLines(incident, width, style)),
       ...(more === undefined || more === "" ? [] : [wrap(withoutControls(more), width, "      ")]),
     ];
@@ -121,14 +124,13 @@ function stepText(step: string, note: string, width: number, style: Style): stri
   return wrap(text, width, "      ", "         ");
 }
 
-function replayLines(replay: Replay, width: number): string[] {
-  const indent = "      ";
-  const layOut = isPlain() ? replayList : replayTable;
-  return ["", ...layOut(replay, width - indent.length).map((line) => indent + line), ""];
+const INDENT = "      ";
+
+/** A run or a chart below its finding, between blank lines. */
+function indented(lines: readonly string[]): string[] {
+  return ["", ...lines.map((line) => line && INDENT + line), ""];
 }
 
 function incidentLines(result: IncidentResult, width: number, style: Style): string[] {
-  const indent = "      ";
-  const chart = chartLines(result, { width: width - indent.length, style, isSmall: true });
-  return ["", ...chart.map((line) => line && indent + line), ""];
+  return indented(chartLines(result, { width: width - INDENT.length, style, isSmall: true }));
 }

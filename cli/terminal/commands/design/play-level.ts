@@ -5,7 +5,10 @@ import {
   type Level,
   type LevelVerdict,
   parseWorksheet,
+  scenarioRunsOf,
+  testedChallenge,
   type WalkThroughStage,
+  type Subject,
   type System,
   textOf,
   withTexts,
@@ -39,6 +42,7 @@ import {
   progressAfter,
   type WalkThroughProgress,
 } from "../../../ui/walk-through/progress.ts";
+import { runLines } from "../../../ui/worksheet/run-lines.ts";
 
 /**
  * Writes a level's worksheet, unless the learner has begun it, and prints the stage's text and goals. @throws
@@ -98,7 +102,7 @@ export function gradeLevel(
       file: shown,
       why: `${system.slug} has no level "${stage}"`,
     });
-  const { calculation: _, whole: _whole, items, ...verdict } = judge(system, level, sheet);
+  const { calculation: _, whole, items, ...verdict } = judge(system, level, sheet);
   const { isSolved, goals, dollarsPerMonth, ourDollarsPerMonth } = verdict;
   // Records progress only for the user's own level file. Any other file may be somebody else's work.
   if (isSolved && isSamePath(file, levelFile(ctx, system, stage))) logSolved(ctx, system, stage);
@@ -107,14 +111,18 @@ export function gradeLevel(
     text: textOf(item.says, "terminal"),
     answers: item.kind === "choose" ? item.question.choices.map(({ answer }) => answer) : [],
   }));
+  const failed = verdict.findings.find(({ rule }) => rule === "scenario-fails");
+  const tested = failed && testedChallenge(failed.check);
+  const [run] = tested ? scenarioRunsOf(subjectOf(system, level), whole.worksheet, tested) : [];
   const command = `kata worksheet walk-through ${system.slug} --stage`;
   const next = stages[at + 1];
-  print(ctx, isJson && { file, system: system.slug, stage, ...verdict, toDo }, [
+  print(ctx, isJson && { file, system: system.slug, stage, ...verdict, toDo, run }, [
     `## ${title}: ${isSolved ? "solved" : "not solved yet"}`,
     goalsText(goals),
     ...toDo.map(({ line, text, answers }) =>
       [line ? `Line ${line}: ${text}` : text, ...answers.map((it) => `- \`${it}\``)].join("\n"),
     ),
+    run ? ["```text", ...runLines(run, ctx.columns), "```"].join("\n") : "",
     isSolved
       ? `Your design costs ${dollars(dollarsPerMonth)} a month, and ours ${dollars(ourDollarsPerMonth)}.`
       : hintOffer(system, at + 1, 1),
@@ -132,10 +140,13 @@ function levelFile({ cwd }: CliContext, { slug }: System, stage: string): string
   return join(findWorkspace(cwd), levelPath(slug, stage));
 }
 
-/** Judges a worksheet with the level's own assumptions, ignoring those in the learner's copy. */
+/** The task under the level's own assumptions, ignoring those in the learner's copy. */
+function subjectOf(system: System, level: Level): Subject {
+  return sheetSubject(system, parseWorksheet(level.sheet));
+}
+
 function judge(system: System, level: Level, sheet: string): LevelVerdict {
-  const subject = sheetSubject(system, parseWorksheet(level.sheet));
-  return judgeLevel(subject, level, sheet);
+  return judgeLevel(subjectOf(system, level), level, sheet);
 }
 
 export function readProgress(ctx: CliContext, { slug }: System): WalkThroughProgress {

@@ -9,14 +9,16 @@ import { packageVersion } from "../../../../graders/katas/index.ts";
 import {
   blockedRunsOfWorksheet,
   failedIncidentsOf,
+  failingRunsOfWorksheet,
   replayWorksheet,
   reviewWorksheet,
+  sheetSubject,
 } from "../../../../graders/worksheets/index.ts";
 import type { CliContext } from "../../../context.ts";
 import { writePage } from "../../../ui/page/write-page.ts";
 import { replaysText } from "../../../ui/worksheet/replays-text.ts";
 import { worksheetText } from "../../../ui/worksheet/worksheet-text.ts";
-import { selectRuns } from "./select-runs.ts";
+import { selectReplays, selectRuns } from "./select-runs.ts";
 import type { GradeArgs, SheetGrader } from "./sheet-grader.ts";
 
 const REVIEWER_OFFER = "To have an assistant judge your reasoning, paste into it what this prints:";
@@ -35,11 +37,16 @@ export async function printGrade(
   const review = reviewWorksheet(system, worksheet, report, options.set);
   const replays = replayWorksheet(system, worksheet, report, options.set);
   const incidents = failedIncidentsOf(system, worksheet, report, options.set);
-  const extras = { review, replays, incidents };
+  const failingRuns = failingRunsOfWorksheet(system, worksheet, report, options.set);
+  const extras = { review, runs: failingRuns, replays, incidents };
+  const runs =
+    args.replay === undefined
+      ? failingRuns
+      : selectRuns(args.replay, sheetSubject(system, worksheet, options.set), worksheet, report);
   const blockedRuns =
     args.replay === undefined
       ? undefined
-      : selectRuns(
+      : selectReplays(
           args.replay,
           report,
           blockedRunsOfWorksheet(system, worksheet, report, options.set),
@@ -54,13 +61,14 @@ export async function printGrade(
       ...report,
       ...review,
       basics,
+      runs,
       replays,
       blockedRuns,
     };
     ctx.stdout.write(`${JSON.stringify(output, withTexts, 2)}\n`);
   } else if (args.replay !== undefined) {
-    const runs = [...selectRuns(args.replay, report, replays), ...(blockedRuns ?? [])];
-    ctx.stdout.write(replaysText(runs, ctx.columns, args.replay === "all"));
+    const examples = [...selectReplays(args.replay, report, replays), ...(blockedRuns ?? [])];
+    ctx.stdout.write(replaysText([...runs, ...examples], ctx.columns, args.replay === "all"));
   } else {
     const offers = report.reached
       ? [REVIEWER_OFFER, `kata worksheet ${shellWord(shown)} --for reviewer`]

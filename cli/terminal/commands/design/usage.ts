@@ -91,7 +91,7 @@ export const WORKSHEET_GRADE = {
     { flags: "--reveal", help: "show the expected answers beside yours" },
     {
       flags: "--replay <which>",
-      help: "show the broken and blocked runs of a challenge, a line, or all",
+      help: "show the broken and blocked runs of a challenge, a line, a run's ID, or all",
     },
     {
       flags: "--threshold <percent>",
