@@ -2,6 +2,7 @@ import { type ReactElement, useEffect, useRef, useState } from "react";
 import {
   type AgendaEntry,
   countRepair,
+  isOpenPoint,
   messageOf,
   type OpenItem,
   readSheet,
@@ -68,6 +69,8 @@ export function ChallengeCard({ entry, item, blockedLine, onItem, onNext }: Prop
     setExplaining(true);
   };
   const isEditingItem = steps.isEditing && item !== undefined;
+  // A test's run and its open points already show the steps that matter.
+  const isTest = item !== undefined && (item.says.rule === "scenario-fails" || isOpenPoint(item));
   const isBusy = steps.isEditing || isMisread || isExplaining;
   return (
     <li className="challenge-card" data-state={state} data-basis={challenge?.basis}>
@@ -82,8 +85,8 @@ export function ChallengeCard({ entry, item, blockedLine, onItem, onNext }: Prop
         </small>
       </header>
       {item && isHelped && !isMisread && <ChallengeHelp guide={guide} item={item} />}
-      {!steps.isEditing && <RequestSteps steps={steps} />}
-      {isEditingItem && !isHelped && <ItemPrompt item={item} steps={steps} />}
+      {!steps.isEditing && !isTest && <RequestSteps steps={steps} />}
+      {isEditingItem && !isHelped && <ItemPrompt item={item} items={items} steps={steps} />}
       <UnrunChanges />
       {isEditingItem && <EditingLinks help={help} onExplain={challenge && explainInstead} />}
       {challenge && isExplaining && (
@@ -100,7 +103,7 @@ export function ChallengeCard({ entry, item, blockedLine, onItem, onNext }: Prop
       {!isBusy && (
         <>
           {item ? (
-            <OpenProblem item={item} steps={steps} help={help} isRerun={Boolean(notice)} />
+            <OpenProblem {...{ item, items, steps, help }} isRerun={Boolean(notice)} />
           ) : (
             <>
               <SettledEntry entry={entry} technique={technique} onExplain={explainInstead} />
@@ -150,6 +153,7 @@ function useHelp({ id, challenge }: AgendaEntry, item: OpenItem | undefined): He
 
 interface ProblemProps {
   readonly item: OpenItem;
+  readonly items: readonly OpenItem[];
   readonly steps: StepEditing;
   readonly help: Help;
   /** Whether the user has changed the design and run it again. */
@@ -157,7 +161,7 @@ interface ProblemProps {
 }
 
 /** The problem to fix next, while the editor is closed. */
-function OpenProblem({ item, steps, help, isRerun }: ProblemProps): ReactElement {
+function OpenProblem({ item, items, steps, help, isRerun }: ProblemProps): ReactElement {
   const { ui } = useWhiteboard();
   const { isHelped, askForHelp } = help;
   // `scenario-not-handled` does not change after a partial fix, so outside interviews, show what is missing.
@@ -166,7 +170,7 @@ function OpenProblem({ item, steps, help, isRerun }: ProblemProps): ReactElement
   return (
     <>
       {lack && !isHelped && <p>{lack}</p>}
-      <ItemPrompt key={item.key} item={item} steps={steps} isBrief={isHelped}>
+      <ItemPrompt key={item.key} item={item} items={items} steps={steps} isBrief={isHelped}>
         {!isHelped && <Button onClick={askForHelp}>I don’t know</Button>}
       </ItemPrompt>
     </>
@@ -209,15 +213,19 @@ function CardLinks({
   onNext,
   onMisread,
 }: LinksProps): ReactElement {
-  const position = item === undefined ? 0 : items.indexOf(item) + 1;
+  // A test's open points are shown together, so they count as one problem.
+  const firstPoint = items.find(isOpenPoint);
+  const problems = items.filter((it) => it === firstPoint || !isOpenPoint(it));
+  const position = problems.findIndex((it) => it === item) + 1 || 1;
+  const next = problems[position % problems.length];
   return (
     <footer className="review-links">
       <Button variant="link" onClick={onMisread}>
         kata misread something
       </Button>
-      {items.length > 1 && (
-        <Button variant="link" onClick={() => onItem(position % items.length)}>
-          Problem {position} of {items.length} ›
+      {next && problems.length > 1 && (
+        <Button variant="link" onClick={() => onItem(items.indexOf(next))}>
+          Problem {position} of {problems.length} ›
         </Button>
       )}
       {item && (

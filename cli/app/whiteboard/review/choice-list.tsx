@@ -13,6 +13,7 @@ import { useWhiteboard } from "../state/whiteboard.ts";
 import { withSettings } from "../watch/remedies.ts";
 import { choiceText, SOMETHING_ELSE_TEXT } from "./choice-text.ts";
 import { PolicyForm } from "./policy-form.tsx";
+import { targetOf, ValueChoices } from "../watch/value-choices.tsx";
 
 interface Answer {
   readonly text: string;
@@ -23,6 +24,8 @@ interface Answer {
 /** The answers to a question that no step can state, such as which of the user's columns holds a status. */
 export function QuestionChoices({ question }: { readonly question: OpenQuestion }): ReactElement {
   const { sheet } = useWhiteboard();
+  const target = targetOf(question);
+  if (target) return <ValueChoices target={target} choices={question.choices} />;
   if (question.rule === "ask-policy" && question.params.topic === "strain")
     return (
       <PolicyForm

@@ -1,4 +1,4 @@
-import type { ReactNode } from "react";
+import type { ReactElement, ReactNode } from "react";
 import {
   askAgain,
   type Box,
@@ -26,6 +26,8 @@ interface Prompt {
   /** What kata has seen or assumed. */
   readonly context?: string | undefined;
   readonly title: string;
+  /** Shown instead of the title. */
+  readonly summary?: ReactElement;
   readonly text?: string | undefined;
   readonly form?: ReactNode;
   readonly action?: Action | undefined;
@@ -41,6 +43,7 @@ export function usePrompt(item: OpenItem, steps: StepEditing): Prompt {
   const dispatch = useDispatch();
   const show = useShow();
 
+  if (item.says.rule === "scenario-fails") return testPrompt(item.says.params, item.line, steps);
   switch (item.kind) {
     case "unreadable":
       return {
@@ -93,6 +96,26 @@ function titleOf(item: OpenItem): string {
 function editAction({ diagram, marks, edit }: StepEditing): Action | undefined {
   const line = marks[0]?.line;
   return diagram && [line ? "Change this step" : "Add a step", () => edit(line ?? "new")];
+}
+
+/** The prompt for a scenario that has failed. It names no fix. */
+function testPrompt(
+  { story, expected, got }: Record<"story" | "expected" | "got", string>,
+  line: number | undefined,
+  steps: StepEditing,
+): Prompt {
+  const summary = (
+    <>
+      <p className="test-story">{story}</p>
+      <dl className="test-outcome">
+        <dt>Expected</dt>
+        <dd>{expected}</dd>
+        <dt>Got</dt>
+        <dd>{got}</dd>
+      </dl>
+    </>
+  );
+  return { title: got, summary, action: ["Edit the statement", () => steps.edit(line)] };
 }
 
 /** The prompt for a request that is not traced, or that lacks a step. */

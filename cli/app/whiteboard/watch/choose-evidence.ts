@@ -7,14 +7,20 @@ import {
   isAboutSize,
   type KeyUse,
   keyUsesOf,
+  readSheet,
   type Replay,
   type ReportedFinding,
   requestOf,
   type Route,
+  type Run,
+  type RunOrder,
   type Scenario,
   scenarioBehind,
+  scenarioRunsOf,
   scenariosOf,
   stringParams,
+  type Subject,
+  type Worksheet,
 } from "../../../../graders/designs/index.ts";
 import { blockedRunsOn } from "../state/search-run.ts";
 import type { Whiteboard } from "../state/whiteboard.ts";
@@ -22,12 +28,21 @@ import type { Whiteboard } from "../state/whiteboard.ts";
 /** One page of the tray. Its `id` is unique among a challenge's pages of that kind. */
 export type EvidencePage = { readonly id: string } & (
   | { readonly kind: "replay"; readonly replay: Replay; readonly blocked?: BlockedRun }
+  | RunPage
   | LoadPage
   | { readonly kind: "hotKey"; readonly use: KeyUse }
   | { readonly kind: "path" | "latency"; readonly route: Route; readonly isPassed?: boolean }
   | { readonly kind: "incident" }
   | { readonly kind: "cost"; readonly maxDollarsPerMonth?: number | undefined }
 );
+
+export interface RunPage {
+  readonly kind: "run";
+  readonly id: string;
+  readonly run: Run;
+  /** Whether the run passes in the order that failed before the user's fix. */
+  readonly isRerun: boolean;
+}
 
 export interface LoadPage {
   readonly kind: "load";
@@ -71,6 +86,24 @@ export function pageOfFinding(
   return route && routePage(check === "latency" ? "latency" : "path", route);
 }
 
+/**
+ * A page for each run of a challenge's scenarios. Empty if it has none, or is open.
+ * @param failedOrder the order that failed before the user's fix, which is then shown first
+ */
+export function runPages(
+  subject: Subject,
+  sheet: Worksheet,
+  challenge: string,
+  failedOrder?: RunOrder,
+): RunPage[] {
+  return scenarioRunsOf(subject, sheet, challenge, failedOrder).map((run, at) => ({
+    kind: "run",
+    id: `${at} ${run.order.scenario} ${run.got}`,
+    run,
+    isRerun: !run.wrong && run.order.scenario === failedOrder?.scenario,
+  }));
+}
+
 /** The page with the path of the request or job that contains this line. */
 export function pageOfLine(
   { blueprint }: Calculation,
@@ -88,6 +121,7 @@ export function pagesOfChallenge(
   whiteboard: Whiteboard,
   calculation: Calculation,
   { id, state }: ChallengeVerdict,
+  failedOrder: RunOrder | undefined,
 ): EvidencePage[] {
   const { blueprint } = calculation;
   const challenge = challengesOf(blueprint.task).find((it) => it.id === id);
@@ -97,7 +131,8 @@ export function pagesOfChallenge(
     .map((route) => routePage("path", route));
   if (state !== "passed") return paths;
   const runs = blockedPages(whiteboard, id);
-  const pages: EvidencePage[] = [];
+  const { worksheet } = readSheet(whiteboard.sheet.text);
+  const pages: EvidencePage[] = runPages(whiteboard.subject, worksheet, id, failedOrder);
   for (const { findings, data, in: requests = challenge.requests } of challenge.covers)
     for (const name of findings) {
       if (["race", "retry", "crash", "ids"].includes(name)) pages.push(...runs);

@@ -28,7 +28,7 @@ interface Props {
 
 /** The tray's heading and body. */
 export function EvidenceTray({ view, assumes, children }: Props): ReactElement {
-  const { tone, title, sentence, body } = view;
+  const { tone, title, sentence, aside, body } = view;
   return (
     <div className="evidence">
       <header>
@@ -36,6 +36,7 @@ export function EvidenceTray({ view, assumes, children }: Props): ReactElement {
           {assumes && <small>{ASSUMED[assumes.attribute] ?? "As kata assumed"}</small>}
           {tone === "good" && <Icon name="check" />} <b>{withCode(title)}.</b> {withCode(sentence)}
         </p>
+        {aside && <span className="soft">{aside}</span>}
         {children}
       </header>
       {body}
@@ -52,11 +53,17 @@ interface PagerProps {
 export function Pager({ pages, page, onTurn }: PagerProps): ReactElement {
   const at = pages.indexOf(page);
   const [previous, next] = [pages[at - 1], pages[at + 1]];
+  const noun = pages.every(({ kind }) => kind === "run") ? "Run" : "Test";
+  const labelOf = (direction: string): string => `${direction} ${noun.toLowerCase()}`;
   return (
     <span className="evidence-pager">
-      <IconButton icon="up" label="Previous test" onClick={previous && (() => onTurn(previous))} />
-      Test {at + 1} of {pages.length}
-      <IconButton icon="down" label="Next test" onClick={next && (() => onTurn(next))} />
+      <IconButton
+        icon="up"
+        label={labelOf("Previous")}
+        onClick={previous && (() => onTurn(previous))}
+      />
+      {noun} {at + 1} of {pages.length}
+      <IconButton icon="down" label={labelOf("Next")} onClick={next && (() => onTurn(next))} />
     </span>
   );
 }

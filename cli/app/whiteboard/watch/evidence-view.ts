@@ -19,11 +19,13 @@ export interface EvidenceContext {
 export interface EvidenceView {
   readonly boxes: readonly BoxLook[];
   readonly arrows: readonly ArrowLook[];
-  /** The boxes to zoom in on in a narrow window. */
+  /** The boxes to zoom in on if the board has little room. */
   readonly focus?: readonly string[] | undefined;
   readonly tone?: Tone | undefined;
   /** The outcome in a few words, such as "Race condition". */
   readonly title: string;
   readonly sentence: string;
+  /** A short note at the end of the heading. */
+  readonly aside?: string;
   readonly body: ReactNode;
 }

@@ -6,12 +6,14 @@ export interface Timeline {
   readonly last: number;
   /** The position that is shown until the user plays or seeks. */
   readonly restsAt: number;
-  readonly tickMs: number;
+  /** Absent if it cannot be played. */
+  readonly tickMs?: number;
 }
 
 export interface Player {
   readonly at: number;
   readonly last: number;
+  readonly canPlay: boolean;
   readonly isPlaying: boolean;
   /** Jumps to a position, and pauses. */
   readonly seek: (to: number) => void;
@@ -35,7 +37,8 @@ export function usePlayer(run: string, timeline: Timeline | undefined): Player {
   }, [isPlaying, tickMs]);
   const seek = (to: number): void => setState({ run, at: Math.max(0, to), isOn: false });
   const play = (): void => setState({ run, at: state && at < last ? at : 0, isOn: true });
-  return { at, last, isPlaying, seek, toggle: isPlaying ? () => seek(at) : play };
+  const canPlay = tickMs !== undefined && last > 0;
+  return { at, last, canPlay, isPlaying, seek, toggle: isPlaying ? () => seek(at) : play };
 }
 
 export function PlayerButtons({ player }: { readonly player: Player }): ReactElement {

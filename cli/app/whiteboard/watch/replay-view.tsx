@@ -1,4 +1,5 @@
 import { type Replay, statementOf } from "../../../../graders/designs/index.ts";
+import { EXAMPLE_NOTE } from "../../../ui/worksheet/run-words.ts";
 import type { EvidenceContext, EvidenceView } from "./evidence-view.ts";
 import type { Player, Timeline } from "./player.tsx";
 import { ReplayLanes } from "./replay-lanes.tsx";
@@ -28,6 +29,11 @@ export function replayView(
     tone: at < last ? undefined : blocking ? "good" : "bad",
     title: at < last ? `Step ${at + 1} of ${last + 1}` : outcomeName(replay, finding),
     sentence: statementOf(told),
-    body: <ReplayLanes replay={replay} player={player} assumedLines={assumedLines} />,
+    body: (
+      <>
+        <ReplayLanes replay={replay} player={player} assumedLines={assumedLines} />
+        <small className="replay-note">This is {EXAMPLE_NOTE}.</small>
+      </>
+    ),
   };
 }

@@ -3,7 +3,10 @@ import {
   type BlockedRun,
   calculateInBudget,
   type ChallengeVerdict,
+  readSheet,
   type ReportedFinding,
+  type RunOrder,
+  testedChallenge,
 } from "../../../../graders/designs/index.ts";
 import { useWindowEvent } from "../../controls/use-window-event.ts";
 import { plainArrows } from "../board/arrow-look.ts";
@@ -16,6 +19,7 @@ import {
   pageOfLine,
   pagesOfChallenge,
   PEAK_PAGE,
+  runPages,
   traitsOf,
 } from "./choose-evidence.ts";
 import { EvidenceTray, Pager } from "./evidence-tray.tsx";
@@ -25,8 +29,9 @@ import { incidentView, useIncident } from "./incident-view.tsx";
 import { costView, hotKeyView, latencyView } from "./limit-views.tsx";
 import { loadView } from "./load-view.tsx";
 import { pathView } from "./path-view.tsx";
-import { PlayerButtons, usePlayer } from "./player.tsx";
+import { PlayerButtons, type Timeline, usePlayer } from "./player.tsx";
 import { replayTimeline, replayView } from "./replay-view.tsx";
+import { runTimeline, runView } from "./run-view.tsx";
 
 interface Shown {
   readonly challenge?: ChallengeVerdict | undefined;
@@ -34,8 +39,8 @@ interface Shown {
   /** The line of a step or a request that kata asks about without a finding. */
   readonly line?: number | undefined;
   readonly isExperiment?: boolean;
-  /** A page to show, which overrides the other fields. */
-  readonly page?: EvidencePage | undefined;
+  /** The pages to show, which override the other fields. */
+  readonly pages?: readonly EvidencePage[] | undefined;
 }
 
 export interface Evidence {
@@ -48,19 +53,25 @@ export interface Evidence {
 const NARROW = "(width < 1200px)";
 
 /** The evidence for a finding or a challenge: what the tray holds, and how the board looks with it. */
-export function useEvidence({ isExperiment = false, page: given, ...shown }: Shown): Evidence {
+export function useEvidence({ isExperiment = false, pages: given, ...shown }: Shown): Evidence {
   const whiteboard = useWhiteboard();
   const { challenge, finding, line } = isExperiment ? {} : shown;
   const context = useMemo(() => contextOf(whiteboard, finding), [whiteboard, finding]);
-  const pages = useMemo(
-    () => (given ? [given] : context ? pagesOf(context, { challenge, line, isExperiment }) : []),
-    [given, context, challenge, line, isExperiment],
-  );
+  // The failing run that each challenge showed last, so that a fix shows the same order again.
+  const [failedOrders, setFailedOrders] = useState<Record<string, RunOrder>>({});
+  const failedOrder = challenge?.state === "passed" ? failedOrders[challenge.id] : undefined;
+  const pages = useMemo(() => {
+    if (given) return given;
+    return context ? pagesOf(context, { challenge, line, isExperiment }, failedOrder) : [];
+  }, [given, context, challenge, line, isExperiment, failedOrder]);
   const [page, turnTo] = usePage(pages, challenge?.id ?? finding?.check ?? "", context?.finding);
+  const failing = page.kind === "run" && page.run.wrong ? page.run : undefined;
+  if (failing && JSON.stringify(failing.order) !== JSON.stringify(failedOrders[failing.challenge]))
+    setFailedOrders({ ...failedOrders, [failing.challenge]: failing.order });
   const incident = useIncident(page.kind === "incident" ? page.id : undefined);
   const player = usePlayer(
     `${keyOf(page)} ${finding?.rule}`,
-    page.kind === "replay" ? replayTimeline(page.replay) : incident?.timeline,
+    timelineOf(page) ?? incident?.timeline,
   );
   const [isNarrow, setNarrow] = useState(() => matchMedia(NARROW).matches);
   useWindowEvent("resize", () => setNarrow(matchMedia(NARROW).matches));
@@ -72,6 +83,8 @@ export function useEvidence({ isExperiment = false, page: given, ...shown }: Sho
   }
   const viewOfPage = (): EvidenceView => {
     switch (page.kind) {
+      case "run":
+        return runView(context, page, player);
       case "replay":
         return replayView(context, page.replay, player);
       case "incident":
@@ -89,16 +102,23 @@ export function useEvidence({ isExperiment = false, page: given, ...shown }: Sho
     }
   };
   const view = viewOfPage();
+  // A run's table leaves the board little room, even in a wide window.
+  const focus = isNarrow || page.kind === "run" ? view.focus : undefined;
   return {
-    canvas: { boxes: view.boxes, arrows: view.arrows, focus: isNarrow ? view.focus : undefined },
+    canvas: { boxes: view.boxes, arrows: view.arrows, focus },
     tray: (
       <EvidenceTray view={view} assumes={finding?.assumes}>
-        {player.last > 0 && <PlayerButtons player={player} />}
+        {player.canPlay && <PlayerButtons player={player} />}
         {pages.length > 1 && <Pager pages={pages} page={page} onTurn={turnTo} />}
       </EvidenceTray>
     ),
     blocked: page.kind === "replay" ? page.blocked : undefined,
   };
+}
+
+function timelineOf(page: EvidencePage): Timeline | undefined {
+  if (page.kind === "run") return runTimeline(page.run);
+  return page.kind === "replay" ? replayTimeline(page.replay) : undefined;
 }
 
 function contextOf(
@@ -120,13 +140,17 @@ function contextOf(
 function pagesOf(
   { whiteboard, calculation, finding }: EvidenceContext,
   { challenge, line, isExperiment }: Shown,
+  failedOrder: RunOrder | undefined,
 ): EvidencePage[] {
   const incidents = Object.keys(calculation.blueprint.task.incidents ?? {});
   if (isExperiment)
     return [PEAK_PAGE, ...incidents.map((id) => ({ kind: "incident", id }) as const)];
+  const tested = finding?.rule === "scenario-fails" ? testedChallenge(finding.check) : undefined;
+  if (tested !== undefined)
+    return runPages(whiteboard.subject, readSheet(whiteboard.sheet.text).worksheet, tested);
   const page = finding ? pageOfFinding(calculation, finding) : pageOfLine(calculation, line);
   if (page !== undefined) return [page];
-  return challenge ? pagesOfChallenge(whiteboard, calculation, challenge) : [];
+  return challenge ? pagesOfChallenge(whiteboard, calculation, challenge, failedOrder) : [];
 }
 
 /** Picks the page most similar to the one last shown for this challenge, so that a fix shows the same test again. */

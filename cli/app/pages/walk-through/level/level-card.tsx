@@ -1,5 +1,6 @@
 import { type ReactElement, useEffect, useRef } from "react";
 import {
+  isOpenPoint,
   type LevelVerdict,
   type OpenItem,
   statementOf,
@@ -68,7 +69,7 @@ function askedItem({ items: [item] }: LevelVerdict): OpenItem | undefined {
   if (item === undefined) return undefined;
   const [finding] = item.findings;
   const isWrongTick = finding?.rule === "wrong-answer" && !finding.params.isAtStep;
-  return ASKING.includes(item.kind) || isWrongTick ? item : undefined;
+  return ASKING.includes(item.kind) || isWrongTick || isOpenPoint(item) ? item : undefined;
 }
 
 function Goals({ verdict }: LevelProps): ReactElement {
@@ -97,6 +98,7 @@ function NextMove(props: Props & { readonly notice: string | undefined }): React
   const { board, sheet, editedSheet } = useWhiteboard();
   const [item] = verdict.items;
   const asked = askedItem(verdict);
+  const prompted = item?.says.rule === "scenario-fails" ? item : asked;
   const used = board.diagrams.flatMap((it) => it.steps).flatMap(({ from, to }) => [from, to]);
   const unused = board.boxes.findLast(({ name }) => !used.includes(name));
   const isUntouched = sheet.text === level.sheet && editedSheet.text === level.sheet;
@@ -120,7 +122,9 @@ function NextMove(props: Props & { readonly notice: string | undefined }): React
           {needsMoreThanSize && " Resizing alone does not solve this level."}
         </p>
       )}
-      {asked && <ItemPrompt key={asked.key} item={asked} steps={steps} />}
+      {prompted && (
+        <ItemPrompt key={prompted.key} item={prompted} items={verdict.items} steps={steps} />
+      )}
       {asksForStep && !steps.isEditing && (
         <details>
           <summary>One of my steps already does this</summary>

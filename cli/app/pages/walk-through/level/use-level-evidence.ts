@@ -1,8 +1,12 @@
 import { useMemo } from "react";
 import {
+  judgeLevel,
   type LevelVerdict,
+  type ReportedFinding,
   rerunOn,
+  scenarioRunsOf,
   type Subject,
+  testedChallenge,
   type WalkThroughStage,
 } from "../../../../../graders/designs/index.ts";
 import { useWhiteboard } from "../../../whiteboard/state/whiteboard.ts";
@@ -11,6 +15,7 @@ import {
   hotKeyPages,
   measuredPages,
   pageOfFinding,
+  runPages,
 } from "../../../whiteboard/watch/choose-evidence.ts";
 import { type Evidence, useEvidence } from "../../../whiteboard/watch/use-evidence.tsx";
 
@@ -22,16 +27,21 @@ export function useLevelEvidence(stage: WalkThroughStage, verdict: LevelVerdict)
   const { subject } = useWhiteboard();
   const { findings, items } = verdict;
   const finding = items[0]?.findings[0] ?? findings[0];
-  const page = useMemo((): EvidencePage | undefined => {
+  const pages = useMemo((): EvidencePage[] | undefined => {
     const { calculation } = verdict;
     const route = calculation.blueprint.route(stage.design.diagram);
-    const path = route && ({ kind: "path", id: "", route, isPassed: verdict.isSolved } as const);
-    if (finding === undefined) return (subject && rerunOf(stage, subject, verdict)) ?? path;
+    const path = route && [{ kind: "path", id: "", route, isPassed: verdict.isSolved } as const];
+    const runs = levelRuns(stage, subject, verdict, finding);
+    if (runs.length > 0) return runs;
+    if (finding === undefined) {
+      const rerun = rerunOf(stage, subject, verdict);
+      return rerun ? [rerun] : path;
+    }
     // If the finding has no evidence page, shows the request's path. The default, the peak load, would have only
     // green gauges.
     return (finding.assumes ?? pageOfFinding(calculation, finding)) ? undefined : path;
   }, [finding, stage, subject, verdict]);
-  const evidence = useEvidence({ finding, page });
+  const evidence = useEvidence({ finding, pages });
   // Hides the gauge of a box that is strained but has no finding, since a later stage deals with that box.
   const { boxes, arrows } = evidence.canvas;
   const later = boxes
@@ -49,6 +59,24 @@ export function useLevelEvidence(stage: WalkThroughStage, verdict: LevelVerdict)
     arrows: arrows.map((it) => (later.includes(it.to) ? { ...it, state: "plain" } : it)),
   };
   return { ...evidence, canvas };
+}
+
+/** The runs that fail with a finding. Without one, the passing runs, first in the order that failed at the start. */
+function levelRuns(
+  { design, level }: WalkThroughStage,
+  subject: Subject,
+  { whole }: LevelVerdict,
+  finding: ReportedFinding | undefined,
+): EvidencePage[] {
+  const tested = testedChallenge((finding ?? design.findings[0])?.check ?? "");
+  if (tested === undefined || level === undefined) return [];
+  if (finding !== undefined) return runPages(subject, whole.worksheet, tested);
+  const [failed] = scenarioRunsOf(
+    subject,
+    judgeLevel(subject, level, level.sheet).whole.worksheet,
+    tested,
+  );
+  return runPages(subject, whole.worksheet, tested, failed?.order);
 }
 
 function rerunOf(

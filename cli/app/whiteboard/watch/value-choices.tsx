@@ -1,0 +1,70 @@
+import { type ReactElement, useState } from "react";
+import {
+  type Choice,
+  type Diagnostic,
+  readSheet,
+  setupEdits,
+  withEdits,
+} from "../../../../graders/designs/index.ts";
+import { Button } from "../../../ui/parts/button.tsx";
+import { takeFocus } from "../../controls/take-focus.ts";
+import { useWhiteboard } from "../state/whiteboard.ts";
+
+type Target = Parameters<typeof setupEdits>[2];
+
+interface Props {
+  readonly target: Target;
+  readonly choices: readonly Choice[];
+  readonly onDone?: () => void;
+}
+
+/** The column or the name whose value a question asks for. Undefined for any other question. */
+export function targetOf({ rule, params }: Diagnostic): Target | undefined {
+  if (rule === "ask-start-value") return { table: params.table, column: params.column };
+  return rule === "ask-name" ? { name: params.name } : undefined;
+}
+
+/** The values for a starting row's column or for a name. One click writes a value into the worksheet. */
+export function ValueChoices({ target, choices, onDone }: Props): ReactElement {
+  const { sheet, subject } = useWhiteboard();
+  const [typed, setTyped] = useState<string>();
+  const write = (edits: Choice["edits"]): void => {
+    sheet.edit((text) => withEdits(text, edits));
+    onDone?.();
+  };
+  return (
+    <form
+      className="value-choices"
+      onSubmit={(event) => {
+        event.preventDefault();
+        write(setupEdits(subject, readSheet(sheet.text).worksheet, target, typed?.trim() ?? ""));
+      }}
+    >
+      {choices.map(({ answer, meaning, edits }) => (
+        <Button key={answer} size="small" onClick={() => write(edits)}>
+          <code translate="no">{answer}</code> {meaning && <small>{meaning}</small>}
+        </Button>
+      ))}
+      {typed === undefined ? (
+        <Button size="small" onClick={() => setTyped("")}>
+          Other…
+        </Button>
+      ) : (
+        <div>
+          <input
+            ref={takeFocus}
+            aria-label={`Value of ${"name" in target ? target.name : target.column}`}
+            required
+            pattern=".*\S.*"
+            spellCheck={false}
+            value={typed}
+            onChange={(event) => setTyped(event.target.value)}
+          />
+          <Button type="submit" size="small">
+            Save
+          </Button>
+        </div>
+      )}
+    </form>
+  );
+}
