@@ -44,6 +44,8 @@ const PATTERNS: Readonly<Partial<Record<Kind, readonly string[]>>> = {
     "incidents.*.lasts",
     "incidents.*.recoversWithin",
     "incidents.*.maxDelay",
+    "challenges.*.scenarios.*.steps.*.wait",
+    "challenges.*.scenarios.*.steps.*.race.*.*.wait",
   ],
   rate: [
     "requests.*.rate",

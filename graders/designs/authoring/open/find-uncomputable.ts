@@ -4,6 +4,7 @@ import { assumptionValues, plausibleRange } from "../../problem/assumption-value
 import { BadValueError } from "../../problem/definition-error.ts";
 import type { System } from "../../problem/system.ts";
 import { taskAmounts } from "../../problem/task-amounts.ts";
+import { valuesAt } from "../../problem/values-at.ts";
 import type { PlacedProblem } from "./parse-system.ts";
 
 /** Reports values and formulas that cannot be computed. Rendering and grading a worksheet need all of them. */
@@ -11,7 +12,9 @@ export function findUncomputable(system: System): PlacedProblem[] {
   try {
     const amounts = amountsOf(system, assumptionValues(system));
     for (const id of Object.keys(system.assumptions)) plausibleRange(system, id);
-    return taskAmounts(system).flatMap(({ place, value }) => {
+    // An input may be a quantity of any kind, so it is not among the task's amounts.
+    const inputs = valuesAt(system, "design.scenarioSetup.inputs.*.formula");
+    return [...taskAmounts(system), ...inputs].flatMap(({ place, value }) => {
       try {
         amounts(value);
         return [];

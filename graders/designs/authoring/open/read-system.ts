@@ -12,6 +12,7 @@ import {
   readStatementFile,
 } from "../../problem/read-definition-file.ts";
 import { Source, type System } from "../../problem/system.ts";
+import { findScenarioMistakes } from "./find-scenario-mistakes.ts";
 import { findUncomputable } from "./find-uncomputable.ts";
 import { parseSystem, type PlacedProblem } from "./parse-system.ts";
 import { KataError } from "../../../model/kata-error.ts";
@@ -64,6 +65,8 @@ function parseDefinition(written: unknown, texts: Texts, file: string): System |
   if (isRecord(definition)) dropOldKeys(definition);
   const system = parseSystem(withShared(withSource(withTexts(definition, texts))));
   if (Array.isArray(system)) return system;
+  const mistakes = findScenarioMistakes(system.design);
+  if (mistakes.length > 0) return mistakes;
   if (system.slug === slug)
     return withComputedFigures({ ...system, design: withSoleReaderLimits(system.design) });
   return [{ place: ["slug"], message: `slug is "${system.slug}" but the file is ${slug}.json` }];
