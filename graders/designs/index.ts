@@ -195,6 +195,7 @@ export { ourSheetLike } from "./render/our-sheet.ts";
 export type { Audience, MarkdownRequest } from "./render/render-sheet.ts";
 export { requestGoals } from "./render/request-goals.ts";
 export { type ScopeEstimate, scopeOf } from "./render/scope-of.ts";
+export { signaturesText } from "./problem/signatures-text.ts";
 export { fillStatement, statementFor } from "./problem/statement-text.ts";
 export { withFigures, withPrompts } from "./problem/with-figures.ts";
 

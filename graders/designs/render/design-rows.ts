@@ -8,6 +8,7 @@ import { amountsOf } from "../problem/amounts.ts";
 import type { DesignTask } from "../problem/design-parts.ts";
 import { SOMETHING_ELSE } from "../problem/further-attributes.ts";
 import { LETTERS } from "../problem/option-letters.ts";
+import { signaturesText } from "../problem/signatures-text.ts";
 import type { Variant } from "../problem/variant.ts";
 import { joinLines, type NumberedLine } from "../text/numbered-line.ts";
 import { answerStory } from "./answer-story.ts";
@@ -69,6 +70,7 @@ export function designRows(
       statement === undefined
         ? generatedStatement({ task, figures, ...demands })
         : fillStatement(statement, system, amounts),
+    signatures: signaturesText(task),
     story: ours !== undefined && statement !== undefined && answerStory(system, ours),
     loadLines: loadRows(task, figures).map(loadLine),
     hotKeys: hotKeyFacts(task, figures),

@@ -4,6 +4,7 @@ import {
   readSheet,
   scopeOf,
   setFenceBody,
+  signaturesText,
   statementFor,
 } from "../../../../graders/designs/index.ts";
 import { TextArea } from "../../controls/text-field.tsx";
@@ -93,10 +94,12 @@ export function ScopeStage(): ReactElement {
   );
 }
 
-/** The problem in Markdown: its requirements, and then its load and data. */
+/** The problem in Markdown: its requirements, the requests that kata runs, and then its load and data. */
 function requirementsText(whiteboard: Whiteboard): string {
-  const tables = tablesOf(whiteboard.sheet.text);
-  return `${requirementsOf(whiteboard)}\n\n${tables}`.replace(/^## /gm, "### ");
+  const { subject, sheet } = whiteboard;
+  const signatures = subject ? signaturesText(subject.task) : "";
+  const sections = [requirementsOf(whiteboard), signatures, tablesOf(sheet.text)];
+  return sections.join("\n\n").replace(/^## /gm, "### ");
 }
 
 /** The worksheet's sections with the load and data tables. Empty for a worksheet from version 0.7.0. */
