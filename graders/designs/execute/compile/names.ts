@@ -3,7 +3,7 @@ import { operation } from "../../model/expressions.ts";
 import type { AccessNode, DeclaredName } from "../../model/listing.ts";
 import type { OpenPoint } from "../../model/open-point.ts";
 import type { Expr } from "../../model/statement.ts";
-import { isSameName } from "../../text/names.ts";
+import { isSameName, nameWords } from "../../text/names.ts";
 import { mapExpr } from "./map-expressions.ts";
 import { nameKey } from "./program.ts";
 
@@ -86,7 +86,7 @@ export class Names {
             rule: "ask-name",
             params: { name, ...this.#place() },
             line,
-            answers: this.#answers(use),
+            answers: this.#answers(written, use),
           };
     this.unresolved.set(unknown, point);
     return unknown;
@@ -104,7 +104,8 @@ export class Names {
   #findGiven(name: string, seen: readonly DeclaredName[]): Expr | undefined {
     const declared = this.#findDeclared(undefined, name, seen);
     const input = declared === undefined ? this.inputNamed(name) : undefined;
-    if (input === undefined) return declared;
+    if (input === undefined)
+      return declared ?? (nameKey(name) === "now" ? { kind: "now" } : undefined);
     this.usedInputs.add(input);
     return { kind: "param", name: input };
   }
@@ -156,17 +157,25 @@ export class Names {
     return { ...(this.#request && { request: this.#request }), inputs: this.#inputs };
   }
 
-  #answers({ column, isListItem }: Use): string[] {
+  /** What an unknown name may stand for. Those that share a word with it or with its column come first. */
+  #answers(written: string, { column = "", isListItem }: Use): string[] {
     const { inputs = {} } = this.#blueprint.task.scenarioSetup ?? {};
+    const words = [written, column].flatMap(nameWords).filter((it) => it !== "id");
+    const isAlike = (name: string): boolean => nameWords(name).some((it) => words.includes(it));
     const read = [...this.#read.values()]
       .map(({ name }) => name)
-      .filter((it) => it !== "rows" && it !== "result");
-    const own = read.filter(
-      (it) => this.#request === undefined || nameKey(it) === nameKey(column ?? ""),
-    );
+      .filter(
+        (it) => it !== "rows" && it !== "result" && (this.#request === undefined || isAlike(it)),
+      );
     const given = this.#inputs.filter(
       (it) => isListItem === true || inputs[it]?.listOf === undefined,
     );
-    return [...new Set([...own, ...given])].map((it) => `:${it}`).concat("new id");
+    const names = [...new Set([...read, ...given])].toSorted(
+      (a, b) => Number(isAlike(b)) - Number(isAlike(a)),
+    );
+    const deadlines = given
+      .filter((it) => inputs[it]?.formula !== undefined)
+      .map((it) => `now() + :${it}`);
+    return [...names.map((it) => `:${it}`), ...deadlines, "new id"];
   }
 }

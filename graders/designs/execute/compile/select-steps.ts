@@ -32,8 +32,7 @@ export function selectSteps(blueprint: Blueprint, sources: readonly ResolvedSour
   };
   const runnable = sources.filter(({ kind }) => kind !== "unrun");
   for (const source of runnable.filter(({ kind }) => kind === "request"))
-    for (const access of source.accesses.values())
-      if (decides(blueprint, source, access)) add(access);
+    for (const access of decidingSteps(blueprint, source)) add(access);
   for (let size = -1; size < steps.size;) {
     size = steps.size;
     for (const { accesses, names } of runnable) {
@@ -45,6 +44,18 @@ export function selectSteps(blueprint: Blueprint, sources: readonly ResolvedSour
     }
   }
   return { steps, data };
+}
+
+/** If no step of a request can turn its caller away, any of its writes may be meant to, as by a unique key. */
+function decidingSteps(blueprint: Blueprint, source: ResolvedSource): Resolved[] {
+  const all = [...source.accesses.values()];
+  const deciding = all.filter((it) => decides(blueprint, source, it));
+  const records = (it: Resolved): boolean => it.isWrite && it.step?.isDelete !== true;
+  if (deciding.some(records)) return deciding;
+  return [
+    ...deciding,
+    ...all.filter((it) => records(it) && it.step?.to.capacity.isDurable === true),
+  ];
 }
 
 /** Whether a request's step can refuse the caller, or writes what callers compete for. */
@@ -117,7 +128,8 @@ export function lackOf(
   const { guard } = node.attributes;
   const needsCheck =
     language === "words" && effect === "update" && names.used.size === 0 && !WEAK_GUARDS.has(guard);
-  const needsCondition = guard === "state" || guard === "version" || needsCheck;
+  const needsCondition =
+    guard === "state" || guard === "version" || node.attributes.if !== undefined || needsCheck;
   if (needsCondition && effect !== "insert" && tests.every(isOnKey) && !onConflict?.condition)
     return "condition";
   const needsRow = kind !== "job";

@@ -1,6 +1,6 @@
 import type { Blueprint } from "../../calculate/blueprint.ts";
 import { afterSecondsOf } from "../../model/delays.ts";
-import { chainOf, type Step } from "../../model/design.ts";
+import { chainOf, type Step, timersOf } from "../../model/design.ts";
 import { flattened, type Listing, type ListingNode } from "../../model/listing.ts";
 
 /** The part of a design that runs as one program. */
@@ -24,8 +24,8 @@ export interface Source {
 export function sourcesOf(blueprint: Blueprint, requests: readonly string[]): Source[] {
   const listings = blueprint.design.program?.listings ?? [];
   const jobs = listings.filter(({ request }) => request === undefined);
-  const stepsOf = ({ line }: Listing): readonly Step[] =>
-    blueprint.routes.find((it) => it.request === undefined && it.line === line)?.steps ?? [];
+  const stepsOf = ({ request, line }: Listing): readonly Step[] =>
+    blueprint.routes.find((it) => it.request === request && it.line === line)?.steps ?? [];
   // A queue's consumer or a webhook continues the request that triggers it.
   const continues = (job: Listing, steps: readonly Step[]): boolean =>
     stepsOf(job)[0]?.everySeconds === undefined &&
@@ -37,17 +37,29 @@ export function sourcesOf(blueprint: Blueprint, requests: readonly string[]): So
     return splitAtDelay({ kind: "request", request, nodes, steps });
   });
   const requestSteps = blueprint.routes.flatMap((it) => (it.request === undefined ? [] : it.steps));
-  const ofJobs = jobs
-    .filter((job) => !continues(job, requestSteps))
-    .map((job): Source => {
-      const steps = stepsOf(job);
-      const seconds = steps[0]?.everySeconds;
-      const source = { request: undefined, nodes: job.nodes, steps };
-      return seconds === undefined || steps.some(({ verb }) => verb === "call")
-        ? { ...source, kind: "unrun" }
-        : { ...source, kind: "job", seconds };
-    });
+  // A request that only a timer starts, such as letting the next fans in, is a job too.
+  const timed = listings.filter(
+    ({ request }) => blueprint.task.requests[request ?? ""]?.isInternal === true,
+  );
+  const ofJobs = [...jobs.filter((job) => !continues(job, requestSteps)), ...timed].flatMap((it) =>
+    jobsIn(it, stepsOf(it)),
+  );
   return [...ofRequests, ...ofJobs];
+}
+
+/** A diagram has one job for each of its outermost `loop every …` blocks. */
+function jobsIn(listing: Listing, all: readonly Step[]): Source[] {
+  const isLoop = (node: ListingNode): boolean => node.kind === "block" && node.keyword === "loop";
+  const parts = listing.nodes.every(isLoop) ? listing.nodes.map((it) => [it]) : [listing.nodes];
+  return parts.map((nodes) => {
+    const lines = flattened(nodes).map(({ line }) => line);
+    const steps = all.filter(({ line }) => lines.includes(line));
+    const seconds = steps[0] && timersOf(steps[0])[0]?.everySeconds;
+    const source = { request: undefined, nodes, steps };
+    return seconds === undefined || steps.some(({ verb }) => verb === "call")
+      ? { ...source, kind: "unrun" }
+      : { ...source, kind: "job", seconds };
+  });
 }
 
 function splitAtDelay(source: Source): Source[] {

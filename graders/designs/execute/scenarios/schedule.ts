@@ -95,10 +95,10 @@ function inputsOf(
     if (stated !== undefined) return [stated].flat().map(fill);
     return formula === undefined ? valuesOf(listOf ?? "") : [valueOf(formula)];
   };
-  // A call that sets only a list has that list's first item as its single one.
+  // A call that sets only a list has no single item, except in a `loop each …`.
   const itemOf = (name: string): Value[] | undefined => {
     const list = Object.keys(own).find((it) => inputs[it]?.listOf === name);
-    return list === undefined || name in own ? undefined : valuesOf(list).slice(0, 1);
+    return list === undefined || name in own ? undefined : valuesOf(list);
   };
   return Object.fromEntries(
     Object.keys(inputs).map((name) => [nameKey(name), itemOf(name) ?? valuesOf(name)]),

@@ -25,7 +25,13 @@ export function runStatement(turn: Turn, it: StatementInstruction): void {
   if (outcome.kind === "waits") return turn.waitFor(outcome.forSession, before);
   const { rows = [], count = 0, examined = [] } = outcome.kind === "done" ? outcome : {};
   const columns = it.reads.map((name): Named => [name, rows.map((row) => row[name] ?? null)]);
-  remember(turn, it, count, columns[0]?.[1] ?? [], columns);
+  remember(
+    turn,
+    it,
+    count,
+    rows.map((row) => Object.values(row)[0] ?? null),
+    columns,
+  );
 
   const isRead = statement.effect === "read";
   const error = outcome.kind === "error" ? outcome.error : undefined;

@@ -50,6 +50,16 @@ test.each<[string, TicketDesign, string]>([
     { reserve: `${BLIND_HOLD} only if the version is unchanged` },
     "state-the-condition",
   ],
+  [
+    "a booking as the only record of a hold",
+    { reserve: "API->>DB: write bookings" },
+    "state-the-condition",
+  ],
+  [
+    "one seat of a list",
+    { reserve: `${READ.replace("= :seatId", "IN (:seatIds)")}, and stop if no row\n${HOLD}` },
+    "name-has-several-values",
+  ],
   ["a write without values", { reserve: "API->>DB: write seats" }, "state-the-condition"],
   [
     "plain words without a row",

@@ -25,9 +25,7 @@ export function choicesFor(blueprint: Blueprint, parts: DesignParts, point: Open
         const input = Object.hasOwn(inputs, answer.slice(1))
           ? inputs[answer.slice(1)]?.is
           : undefined;
-        const meaning =
-          input ??
-          (answer === "new id" ? "an ID that the request makes" : "the value that was read");
+        const meaning = input ?? (answer === "new id" ? "an ID that the request makes" : "");
         return { answer, meaning, edits: editsOfSetup(blueprint, parts, point.params, answer) };
       }
       case "ask-start-value":

@@ -198,6 +198,42 @@ describe("a correct design passes both challenges", () => {
       "a delayed message that ends the hold",
       delayedRelease(" AND status = 'held' AND holder = :userId"),
     ],
+    [
+      "a sweeper beside another job in one diagram",
+      {
+        ...sweeper("30s"),
+        jobs: [
+          lines(
+            "loop every 1h",
+            "Sweeper->>Provider: call Provider",
+            "end",
+            "loop every 30s",
+            `Sweeper->>DB: ${FREE} WHERE status = 'held' AND held_until < :now`,
+            "end",
+          ),
+        ],
+      },
+    ],
+    [
+      "a release that runs only after a failure",
+      redisHold(
+        `API->>Redis: SET ${KEY} {userId} NX EX 600`,
+        `API->>Redis: DEL ${KEY}, after a failure`,
+      ),
+    ],
+    [
+      "a sale that asks whether the hold exists",
+      {
+        buy: paidWith(
+          inTransaction(
+            "BEGIN",
+            `${READ} FOR UPDATE`,
+            `API->>DB: SELECT EXISTS (SELECT 1 FROM seats WHERE ${SEAT} AND holder = :userId), and stop unless result`,
+            `API->>DB: UPDATE seats SET status = 'sold' WHERE ${SEAT}`,
+          ),
+        ),
+      },
+    ],
     ["a row for each claim", claimRow("paid = false AND expires_at < now()")],
     [
       "an upsert",

@@ -8,6 +8,7 @@ import type { ReadLabel } from "../../syntax/drawing/read-labels.ts";
 import type { Frame } from "../../syntax/drawing/read-sequence.ts";
 import type { Reading } from "../../syntax/reader/reading.ts";
 import { splitLabel, type WrittenStatement } from "../../syntax/reader/split-label.ts";
+import { frameAt } from "./timed-calls.ts";
 
 /** A node, with the blocks around it that are not part of the tree yet. */
 interface Entry {
@@ -27,12 +28,14 @@ export function readListing(
   { request, line, calls, notes }: Drawing["diagrams"][number],
   labels: ReadonlyMap<Call, ReadLabel>,
 ): Listing {
-  const ofCalls = calls.flatMap((call) =>
-    nodesOfCall(call, (labels.get(call) as ReadLabel).reading).map((node) => ({
-      node,
-      frames: call.frames,
-    })),
-  );
+  const ofCalls = calls.flatMap((call) => {
+    const { reading } = labels.get(call) as ReadLabel;
+    // A phrase such as "after a failure" is a block around its step.
+    const label = reading.timing.has("miss") ? "miss" : reading.timing.get("branch");
+    const frames =
+      label === undefined ? call.frames : [...call.frames, frameAt(call.line, "opt", label)];
+    return nodesOfCall(call, reading).map((node) => ({ node, frames }));
+  });
   const ofNotes = notes.flatMap(({ text, frames, ...note }): Entry[] => {
     const check = parseCheck(text);
     return check === undefined ? [] : [{ node: { kind: "check", ...note, check }, frames }];

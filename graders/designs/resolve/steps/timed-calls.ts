@@ -57,6 +57,6 @@ function putBesidePrevious(calls: Call[], at: number): void {
   }
 }
 
-function frameAt(line: number, keyword: Frame["keyword"], label: string): Frame {
+export function frameAt(line: number, keyword: Frame["keyword"], label: string): Frame {
   return { keyword, block: line, branch: 0, line, label, firstLabel: label };
 }
