@@ -72,7 +72,10 @@ export function LineField(props: Props): ReactElement {
   const [begun, prefix = ""] = /(?<=[ (]):(\w*)$/.exec(typed) ?? [];
   const inputs = inputsAt(place).filter(
     ({ name }) =>
-      begun !== undefined && name !== prefix && name.toLowerCase().startsWith(prefix.toLowerCase()),
+      isChanged &&
+      begun !== undefined &&
+      name !== prefix &&
+      name.toLowerCase().startsWith(prefix.toLowerCase()),
   );
   const canBeNote = isAmbiguous && typeof at !== "number" && own?.verb !== "";
   return (
