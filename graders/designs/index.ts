@@ -101,7 +101,6 @@ export { partitionedDataIn, partitionKeysFor } from "./judge/verdict/partition-k
 export { dataName } from "./text/data-name.ts";
 export { keyText } from "./syntax/tables/answer-lines.ts";
 export { unescaped } from "./syntax/reader/unescaped.ts";
-export { type ColumnValue, UNKNOWN_VALUE } from "./problem/column-values.ts";
 
 export { type BoxUse, calculate, type Calculation } from "./calculate/calculation.ts";
 export type { Cost } from "./calculate/cost.ts";
