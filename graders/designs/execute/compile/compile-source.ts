@@ -24,7 +24,7 @@ import { withJoinedSteps } from "./joined-steps.ts";
 import { ownerOf } from "./owners.ts";
 import type { Doubt, Instruction, TestInstruction } from "./program.ts";
 import { type Resolved, type ResolvedSource, rowNames } from "./resolve-source.ts";
-import { hasUnusedResult, lackOf, pointFor, type Selection } from "./select-steps.ts";
+import { hasUnusedResult, lackOf, needsWaiting, pointFor, type Selection } from "./select-steps.ts";
 import { stepAt } from "./sources.ts";
 
 export interface Context extends Analysis {
@@ -95,6 +95,8 @@ export class SourceCompiler {
       );
     }
     if (this.#selected(node) === undefined) return;
+    if (needsWaiting(this.#context.blueprint, this.#source, access))
+      this.points.push(pointFor(access, "wait"));
     const owner =
       access.step &&
       !this.#owners.has(from) &&

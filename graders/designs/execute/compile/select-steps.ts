@@ -111,6 +111,17 @@ export function hasUnusedResult(source: ResolvedSource, access: Resolved): boole
     : !access.isWrite;
 }
 
+/** Whether a request does not wait for a step, although that step's result decides what the caller is told. */
+export function needsWaiting(
+  blueprint: Blueprint,
+  { kind, names }: ResolvedSource,
+  access: Resolved,
+): boolean {
+  if (kind !== "request" || access.kind === "command" || !access.step?.isHandOff) return false;
+  const isUpdate = access.statement.effect === "update";
+  return names.used.has(access.node) || (isUpdate && isContested(blueprint, access));
+}
+
 /** What a step leaves unsaid, so that it cannot run. A job's statement needs no row, since it may change many. */
 export function lackOf(
   { kind, names }: ResolvedSource,
@@ -153,7 +164,7 @@ export function lackOf(
 
 export function pointFor(
   access: Resolved,
-  lacks: "condition" | "values" | "row" | "check",
+  lacks: "condition" | "values" | "row" | "check" | "wait",
 ): OpenPoint {
   const data = access.kind === "statement" ? access.statement.table : "";
   return { rule: "state-the-condition", params: { lacks, data }, line: access.node.line };

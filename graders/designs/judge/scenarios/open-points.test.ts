@@ -257,3 +257,17 @@ test("a search that reaches its bound is open, and never a pass", () => {
   };
   expect(outcomesOf(design)["sameSeat"]).toBe("open: too-many-interleavings");
 });
+
+test("a request must wait for the write that decides its response", () => {
+  const sale = SELL.replace("->>", "-)");
+  expect(outcomesOf({ buy: paidWith(sale) })["holdEnds"]).toBe("open: state-the-condition");
+});
+
+test("a request may look for an input that it has stored as its own row's ID", () => {
+  const buy = [
+    "API->>DB: INSERT INTO bookings (bookingID, status) VALUES (:holdId, 'pending')",
+    SELL,
+    "API->>DB: UPDATE bookings SET status = 'paid' WHERE bookingID = :holdId",
+  ].join("\n");
+  expect(outcomesOf({ buy })).toEqual(PASSED);
+});

@@ -1,7 +1,7 @@
 import { inEveryFrontEnd, inNotation, type Message } from "../../text/message.ts";
 import { defineMessage } from "../rule.ts";
 
-type Lack = "condition" | "values" | "row" | "check" | "test" | "value";
+type Lack = "condition" | "values" | "row" | "check" | "test" | "value" | "wait";
 
 const EDIT_STEP = "Select the step to edit it.";
 const FORM =
@@ -38,6 +38,11 @@ const LACKS: Readonly<Record<Lack, (data: string) => Message>> = {
     what: "State the value. kata cannot tell what a `?` in this statement stands for.",
     action: inEveryFrontEnd("Write a value or a name, such as `:userId`, in its place."),
   }),
+  wait: (data) => ({
+    what: `Wait for this step. Its result in \`${data}\` decides what the caller is told.`,
+    why: "A server that does not wait never learns whether a row has changed.",
+    action: { ...inNotation("Write its arrow as `->>`."), app: EDIT_STEP },
+  }),
 };
 
 /** What a design must state before its scenarios can run, or before their result is certain. */
@@ -51,6 +56,7 @@ export const OPEN_POINT_MESSAGES = {
       { lacks: "check", data: "seats" },
       { lacks: "test" },
       { lacks: "value" },
+      { lacks: "wait", data: "seats" },
     ],
   }),
   "ask-start-value": defineMessage({
