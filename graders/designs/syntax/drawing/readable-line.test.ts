@@ -17,4 +17,5 @@ test.each([
   "%% A->>DB: write links [ttl=1m]",
   "A->>A: [] checks the token",
   "A->>DB: INSERT INTO links",
+  "API->>DB: insert orders set owner = :userId [key=caller]",
 ])("leaves %s as it is", (line) => expect(readableLine(line)).toBe(line));

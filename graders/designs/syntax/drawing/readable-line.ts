@@ -3,6 +3,7 @@ import { type MessagePart, messageIn, withLabel } from "./step-label.ts";
 
 /** Matches the start of a step's line: its two boxes and its arrow. Captures the second hyphen of a reply's arrow. */
 const ARROW = /^(?!\s*%%)[^:]*?-(-)?(?:>>?|\)|x)[^:]+:/;
+const NAMED_VALUE = /[\s(=]:\w/;
 const BRACKETS = /\[(?:\w+=.*)?\]/;
 
 /**
@@ -12,7 +13,9 @@ const BRACKETS = /\[(?:\w+=.*)?\]/;
 export function readableLine(line: string): string {
   const arrow = ARROW.exec(line);
   if (arrow === null || !BRACKETS.test(line)) return line;
-  const { parts, comment } = messageIn(line);
+  const { parts, comment, isPhrase } = messageIn(line);
+  // Attributes cannot hold a name, so `set owner = :userId` would be printed as `set owner = ?`.
+  if (isPhrase && NAMED_VALUE.test(line)) return line;
   const label = printPhrases(arrow[1] === undefined ? parts : parts.map(asReply));
   if (comment === "") return withLabel(line, label);
   if (label.endsWith("]")) return withLabel(line, `${label} ${comment}`);
