@@ -1,6 +1,6 @@
 import { anyOf, wordList } from "../../../model/any-of.ts";
 import { parseMessage, withAttribute, withMessage } from "../../syntax/drawing/step-label.ts";
-import { arrowOf, type Edit, oneLineEdits } from "./one-line-edits.ts";
+import { arrowOf, type Edit, EFFECT, oneLineEdits } from "./one-line-edits.ts";
 
 /** A design with one thing deleted, delayed or weakened. */
 export interface Mutant extends Omit<Edit, "kind"> {
@@ -31,6 +31,8 @@ const REORDERINGS: ReadonlySet<Edit["kind"]> = new Set(["no-wait", "early-reply"
 const STEP_VERBS = wordList("read write delete send call relay deliver push hold work");
 const OPERATION = new RegExp(String.raw`^${anyOf(STEP_VERBS)}\b`);
 const BLOCK_START = /^\s*(?:loop|opt|alt|par|critical|break|rect)\b/;
+const LAST_TEST = /^(.*: update (\w+) set .* where (?:[^()]|\([^()]*\))+) and (\(.*\)|[^()]+)$/;
+const STATEMENT = /^(?:insert|update) \w+ set /;
 const TABLE = /^- ([^(]+)\((.*)\)$/;
 
 /** Generates the mutants of a design file, whose tables are written as `- name(column, index (column))`. */
@@ -47,6 +49,7 @@ export function mutantsOf(text: string): Mutant[] {
       mutants.push(
         ...reorderings.filter((it) => it.line === at + 1),
         ...stepMutants(lines, at, isJob),
+        ...conditionMutants(lines, at),
         ...timerMutants(lines, at, isJob),
       );
   }
@@ -63,19 +66,29 @@ function stepMutants(lines: readonly string[], at: number, isJob: boolean): Muta
   for (const [part, { words, pairs = [] }] of parts.entries()) {
     const step = `${words === "" ? "the call" : `\`${words}\``} from ${arrow.from} to ${arrow.to}`;
     const rest = withMessage(written, () => ({ comment, parts: parts.toSpliced(part, 1) }));
-    if (isJob || OPERATION.test(words)) {
+    if (isJob || OPERATION.test(words) || EFFECT.test(arrow.label)) {
       const edit = replacing(lines, at, parts.length > 1 ? rest : "");
       mutants.push({ ...edit, kind: "drop", part, change: `${step} is deleted` });
     }
     for (const [name, value] of pairs) {
       const weak = name === "ack" ? WEAKER_ACK[value] : WEAKEST[name];
       if (weak === undefined || weak === value) continue;
+      // A statement with values says by itself how it writes, and `conditionMutants` weakens that.
+      if (STATEMENT.test(arrow.label) && (name === "mode" || name === "guard")) continue;
       const edit = replacing(lines, at, withAttribute(written, part, name, weak));
       const change = `${step} has \`${name}=${weak}\``;
       mutants.push({ ...edit, kind: "attribute", part, name, change });
     }
   }
   return mutants;
+}
+
+/** Deletes the last test of an update's condition, which follows the tests that find the row. */
+function conditionMutants(lines: readonly string[], at: number): Mutant[] {
+  const [, kept, table, test] = LAST_TEST.exec(lines[at] ?? "") ?? [];
+  if (kept === undefined) return [];
+  const change = `the update of \`${table}\` does not test \`${test}\``;
+  return [{ ...replacing(lines, at, kept), kind: "attribute", name: "guard", change }];
 }
 
 /** Stretches a `loop every …`. Also deletes the whole job, or in a request only the batching. */

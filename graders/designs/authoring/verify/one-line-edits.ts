@@ -19,7 +19,9 @@ interface Arrow {
 }
 
 const ARROW = /^(\s*([^:|]+?)\s*(-->>|->>|-\))\s*([^:]+?)\s*:\s*)(.*)$/;
-const EFFECT = /^(?:write|delete|send|call|relay|push|ack)\b/;
+/** Matches a step with a side effect: a plain verb, a statement with values, or a provider's action with attributes. */
+export const EFFECT: RegExp =
+  /^(?:(?:write|delete|send|call|relay|push|ack)\b|(?:insert|update) \w+ set |(?:authorize|capture|charge|void|refund) \[)/;
 const TRANSACTION =
   /^((?:write|delete) \w+(?: \[[^\]]*\])?) \+ ((?:write|delete) \w+)(?: \[([^\]]*)\])?(.*)$/;
 
