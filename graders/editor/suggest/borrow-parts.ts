@@ -1,8 +1,9 @@
 import type { Blueprint } from "../../designs/calculate/blueprint.ts";
+import type { Placement } from "../../designs/model/bound-model.ts";
 import { coreOperations } from "../../designs/resolve/api/asked-operations.ts";
 import { operationText, withOperationText } from "../edit/edit-operation.ts";
 import { findTable, writeTable } from "../../designs/syntax/board/edit-tables.ts";
-import { addColumn } from "../line/own-names.ts";
+import { addColumn, columnsOf } from "../line/own-names.ts";
 import { entityLine } from "../../designs/resolve/model-answer.ts";
 import { tableName } from "../../designs/resolve/tables/match-entities.ts";
 import type { Entity, Operation } from "../../designs/problem/system.ts";
@@ -66,15 +67,10 @@ export function* borrowedParts(
 }
 
 /** Gives the user's table the keys and columns of the reference table. Its names, other columns and indexes stay. */
-function withTable(blueprint: Blueprint, text: string, entity: Entity): string {
-  const placed = blueprint.design.keys.model.placements
-    .get(entity.id)
-    ?.find((it) => !it.isEmbedded);
+export function withTable(blueprint: Blueprint, text: string, entity: Entity): string {
   const name = ownTableName(blueprint, entity);
   const table = findTable(text, name);
-  const written = table?.columns.map((it) => it.name) ?? [];
-  const own = (column: string): string =>
-    findName(written, column) ?? placed?.roles.get(column)?.name ?? column;
+  const own = (column: string): string => ownColumnName(blueprint, text, entity, column);
   const columns = entity.columns.map((it) => ({ ...it, name: own(it.name) }));
   const others = (table?.columns ?? []).filter((it) =>
     columns.every((our) => our.name !== it.name),
@@ -107,8 +103,23 @@ function dataOf({ task }: Blueprint, entity: Entity): string {
 
 /** What the user calls an entity, in their tables or else in their steps. */
 export function ownTableName(blueprint: Blueprint, entity: Entity): string {
-  const placed = blueprint.design.keys.model.placements
-    .get(entity.id)
-    ?.find((it) => !it.isEmbedded);
-  return placed?.table.name ?? ownNameOf(blueprint, dataOf(blueprint, entity)) ?? tableName(entity);
+  const name = ownPlacement(blueprint, entity)?.table.name;
+  return name ?? ownNameOf(blueprint, dataOf(blueprint, entity)) ?? tableName(entity);
+}
+
+/** What the user calls a column of a reference table. It keeps its name if their table lacks it. */
+export function ownColumnName(
+  blueprint: Blueprint,
+  text: string,
+  entity: Entity,
+  column: string,
+): string {
+  const written = columnsOf(text, ownTableName(blueprint, entity));
+  return (
+    findName(written, column) ?? ownPlacement(blueprint, entity)?.roles.get(column)?.name ?? column
+  );
+}
+
+function ownPlacement({ design }: Blueprint, entity: Entity): Placement | undefined {
+  return design.keys.model.placements.get(entity.id)?.find((it) => !it.isEmbedded);
 }

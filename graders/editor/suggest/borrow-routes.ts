@@ -18,6 +18,7 @@ import { likeness } from "../../designs/advice/notation/borrowed-steps.ts";
 import type { Failure } from "../../designs/advice/notation/rewrite.ts";
 import { ownNameOf } from "../../designs/judge/verdict/in-own-words.ts";
 import { requestOf } from "../../designs/advice/agenda/headline-of.ts";
+import { inOwnNames, withStartingRows } from "./borrow-statements.ts";
 import { withOwnData } from "./with-own-data.ts";
 
 /** Maps each reference component's name to its name on the user's board. Steps bypass a component without an entry. */
@@ -230,8 +231,9 @@ export function withRoutes(failure: Failure, sheet: string, borrowed: Borrowed):
         stepName = stepName.replace("[route=registry]", "[]");
       const steps = route.steps.filter((it) => it.line === line);
       const isOmitted = steps.length > 0 && kept.every((it) => it.line !== line);
-      lines[line - ourFence.line] =
-        names.has(to) && !isOmitted ? withOwnData(blueprint, stepName, steps) : undefined;
+      const adapted =
+        inOwnNames(blueprint, sheet, stepName, steps) ?? withOwnData(blueprint, stepName, steps);
+      lines[line - ourFence.line] = names.has(to) && !isOmitted ? adapted : undefined;
     }
     const body = lines.filter((it) => it !== undefined).join("\n");
     const own = blueprint.routes.find((it) => outline(it) === outline(route));
@@ -244,7 +246,7 @@ export function withRoutes(failure: Failure, sheet: string, borrowed: Borrowed):
   for (const { name, data: held = OTHER_DATA } of failure.ours.design.ownNames?.all ?? [])
     if (data.includes(name) && ownNameOf(blueprint, name) === undefined)
       text = appendToSection(text, "Boxes", [dataLine(name, held)]);
-  return withBoxes(failure, text, names);
+  return withBoxes(failure, withStartingRows(blueprint, text, routes), names);
 }
 
 export function withJob(text: string, diagram: string): string {

@@ -38,6 +38,13 @@ test.for([
     technique: "object storage",
     kept: /posts by user_id, followers by userID[^]*write attempts .*the client's idempotency key.*\n.*write posts /,
   },
+  {
+    slug: "ticket-booking",
+    table: "tickets(event_id pk, seat_id pk, state)",
+    requests: [[], [], [], ["read tickets"], ["write tickets"], ["write tickets"]],
+    technique: "conditional write",
+    kept: /start: tickets\(state = 'free', [^]*update tickets set state = 'held', .* where event_id = :eventId/,
+  },
 ])(
   "suggestions lead a first $slug to a pass, in the user's names",
   ({ slug, table, requests, technique, kept }) => {
@@ -54,7 +61,8 @@ test.for([
     text = writeTable(text, undefined, table)!.text;
     for (const steps of requests) {
       const lines = ["Client->>Server: request", ...steps.map((it) => `Server->>DB: ${it}`)];
-      text = text.replace(/(?<=sequenceDiagram\n)(?=```)/, `${lines.join("\n")}\n`);
+      const body = steps.length > 0 ? lines.join("\n") : "%% not drawn";
+      text = text.replace(/(?<=sequenceDiagram\n)(?=```)/, `${body}\n`);
     }
     const ideas = [];
     while (ideas.length < MAX_CHANGES) {
