@@ -44,6 +44,7 @@ export function buildLevel(stage: StageScene, stages: readonly StageScene[]): Le
   const byRules: Level = {
     sheet: levelSheet(stage, judged.draft),
     solvedSheet: levelSheet(stage, kept.judged.draft),
+    hintedSheet: hintedSheetOf(stage),
     goal: valuesOf(section, "goal")[0] ?? goal,
     hints: hints.length > 0 ? hints : [`Look at ${culpritText(stage)}. ${hint}`],
     ourDollarsPerMonth: monthlyDollars(kept.judged),
@@ -71,6 +72,17 @@ export function buildLevel(stage: StageScene, stages: readonly StageScene[]): Le
     if (unmet) return `"${fix.section.title}" would not solve it: ${unmet.detail}`;
   }
   return level;
+}
+
+/** If a run fails the stage, the working fix that edits a single step. Our own fix may change more than the run needs. */
+function hintedSheetOf(stage: StageScene): string | undefined {
+  if (stage.findings.every(({ rule }) => rule !== "scenario-fails")) return undefined;
+  const stepsOf = ({ judged }: Scene): string[] => [...judged.draft.diagrams.values()].flat();
+  const start = stepsOf(stage);
+  const fix = workingFixes(stage).find(
+    (it) => stepsOf(it).filter((step) => !start.includes(step)).length === 1,
+  );
+  return fix && levelSheet(stage, fix.judged.draft);
 }
 
 /** The design of a stage or of one of its fixes, as the learner would have it on the board. */

@@ -131,9 +131,11 @@ function addedTechnique(
   return first && { name: first.name, meaning: first.meaning, tradeOff: first.tradeOff };
 }
 
-/** A key for a use of a technique: its name, and its store or step. */
+/** A key for a use of a technique: its name, and its store, or its step with that step's condition. */
 function useOf(design: JudgedSheet, { name, step }: { name: string; step: Step }): string {
-  return `${name} ${STORE_TECHNIQUES.includes(name) ? step.to.name : operationOf(design, step)}`;
+  if (STORE_TECHNIQUES.includes(name)) return `${name} ${step.to.name}`;
+  const { where, if: test } = design.subject.task.scenarioSetup ? step.attributes : {};
+  return [name, operationOf(design, step), where, test].filter(Boolean).join(" ");
 }
 
 /** A design's steps and partition keys, without the names that its author has chosen. */

@@ -11,6 +11,8 @@ export interface Level {
   readonly sheet: string;
   /** The starting worksheet with the kept fix. */
   readonly solvedSheet: string;
+  /** The worksheet that the generated hints lead to, if it is not `solvedSheet`. */
+  readonly hintedSheet?: string | undefined;
   /** The outcome that the stage is about. */
   readonly goal: string;
   /** Ordered from the vaguest to the clearest. */

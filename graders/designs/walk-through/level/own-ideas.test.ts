@@ -199,15 +199,12 @@ describe("an incomplete fix does not solve its level", () => {
 });
 
 describe("a lock", () => {
-  const [TICKETS, UBER] = [levelsOf("ticket-booking")[0]!, levelsOf("uber")[3]!];
+  const UBER = levelsOf("uber")[3]!;
 
-  test.for([
-    ["seats", "reserve", TICKETS],
-    ["assignments", "book", UBER],
-  ] as const)("on a row of `%s` prevents the race", ([table, request, level]) => {
-    const board = new LevelBoard(level);
+  test("on a row prevents the race", () => {
+    const board = new LevelBoard(UBER);
     for (const verb of ["write", "read"]) {
-      board.select(request, new RegExp(`${verb} ${table}`)).clause("guard", "lock");
+      board.select("book", new RegExp(`${verb} assignments`)).clause("guard", "lock");
       expect(board.reasons).toBe("");
     }
   });

@@ -50,8 +50,9 @@ const BLANK = "___";
 
 export function generatedHints(
   subject: Subject,
-  { sheet, solvedSheet }: Pick<Level, "sheet" | "solvedSheet">,
+  level: Pick<Level, "sheet" | "solvedSheet" | "hintedSheet">,
 ): GeneratedHints {
+  const { sheet, hintedSheet: solvedSheet = level.solvedSheet } = level;
   const reader = readerOf(subject);
   const all = partDifferences(sheet, solvedSheet);
   const parts = all.filter((it) => !isOfNewTable(it, all));
