@@ -7,6 +7,8 @@ const FENCES = /^```[^]*^```$/m;
 /** Writes a design into the text of an answer worksheet, where a candidate would type each part. */
 export function writeDesign(answer: string, { design, slots }: DesignSheet): string {
   const jobs = design.jobs.length > 0 ? `## Background jobs\n\n${diagrams(design.jobs)}\n\n` : "";
+  const setup = (design.setup ?? []).map(({ text }) => text);
+  const boxes = [textOf(design.boxes).trim(), ...setup].join("\n\n");
   const sections = answer.split(/^(?=## )/m).map((section) => {
     switch (section.slice("## ".length, section.indexOf("\n"))) {
       case "Data model":
@@ -14,7 +16,7 @@ export function writeDesign(answer: string, { design, slots }: DesignSheet): str
       case "API":
         return section.replace(FENCES, () => fenced("text", slots.get("api")?.body));
       case "Boxes":
-        return section.replace(/^\|[^]*/m, () => `${textOf(design.boxes).trim()}\n\n`);
+        return section.replace(/^\|[^]*/m, () => `${boxes}\n\n`);
       case "Requests":
         return withRequests(section, design.requests) + jobs;
       case "Background jobs":
