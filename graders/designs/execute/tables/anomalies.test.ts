@@ -23,6 +23,6 @@ describe("anomalies", () => {
     const shown = Object.entries(ANOMALIES).filter(([, anomaly]) =>
       anomaly.shows.test(runAnomaly(new Connections({ product, tables: [STOCK] }), anomaly, level)),
     );
-    expect(shown.map(([name]) => name).sort()).toEqual(allowed.toSorted());
+    expect(new Set(shown.map(([name]) => name))).toEqual(new Set<string>(allowed));
   });
 });
