@@ -39,7 +39,10 @@ export function* scanAndLock(
     },
     [[]],
   );
-  const { orderBy = [] } = access;
+  // A column that has one value needs no sorting.
+  const orderBy = (access.orderBy ?? []).filter(
+    (it) => pinned[columnIn(scan, it.value) ?? ""]?.length !== 1,
+  );
   const ordered = orderBy.map((it) => columnIn(scan, it.value));
   const rest = scan.columns.slice(lookups.length === 1 && !isUnique ? prefix.length : 0);
   const isInOrder = orderBy.every((it, at) => !it.isDescending && ordered[at] === rest[at]);

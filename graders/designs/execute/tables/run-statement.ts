@@ -29,6 +29,9 @@ export function runStatement(
   const { session, transaction, isMysql } = context;
   if (transaction.status === "aborted") return { kind: "error", error: "aborted" };
   if (isMysql && transaction.isVictim) return fail(context, "deadlock");
+  // PostgreSQL keeps every lock until its transaction ends.
+  const [holder] = isMysql ? [] : (transaction.waitsFor ?? []);
+  if (holder !== undefined) return { kind: "waits", forSession: holder };
   const reads = access.effect === "read" || innerStatementsOf(access).length > 0;
   if (schema.product === "other-sql" && transaction.status === "open" && reads)
     throw new CannotRun("BEGIN … SELECT");
