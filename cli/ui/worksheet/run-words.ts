@@ -50,7 +50,7 @@ export function runHeadline({ steps, wrong, got, expected }: Run): string {
 /** How many interleavings fail. Empty for a scenario without a race, which has only one. */
 export function interleavingsText({ interleavings: { count, failing } }: Run): string {
   if (count === 1) return "";
-  if (failing === 0) return `All ${count} interleavings pass`;
+  if (failing === 0) return `${count} of ${count} interleavings pass`;
   return `${failing} of ${count} interleavings ${failing === 1 ? "fails" : "fail"}`;
 }
 

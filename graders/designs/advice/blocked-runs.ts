@@ -48,7 +48,10 @@ export function blockedRunsOf(
         // as that an idempotency key has no column.
         const lines = [finding.line, ...run.steps.map(({ line }) => line)];
         if (open.some(({ topic, line }) => topic === found.topic && lines.includes(line))) continue;
-        const challenge = assignFinding(calculation, check, found)?.challenge.id;
+        const { id: challenge, scenarios } =
+          assignFinding(calculation, check, found)?.challenge ?? {};
+        // A race in a challenge with scenarios is shown by its executed runs.
+        if (check === "race" && scenarios !== undefined) continue;
         const key = `${check} ${challenge} ${run.line}`;
         if (!runs.has(key))
           runs.set(key, { check, challenge, finding, ...withOwnNames(blueprint, run) });

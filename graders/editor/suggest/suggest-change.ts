@@ -29,6 +29,7 @@ import { calculateSheet } from "../../designs/judge/verdict/calculate-sheet.ts";
 import { calculateOurs } from "../../designs/judge/verdict/our-design.ts";
 import type { Subject } from "../../designs/judge/verdict/subject.ts";
 import { isAboutMeaning, type OpenItem } from "../../designs/advice/agenda/open-items.ts";
+import { testedChallenge } from "../../designs/advice/agenda/open-points.ts";
 import { blueprintFor } from "../../designs/judge/verdict/blueprint-for.ts";
 import type { Technique } from "../../designs/judge/challenges/technique-table.ts";
 import { attributeValue } from "../../designs/problem/attributes.ts";
@@ -203,6 +204,9 @@ function goalOf(subject: Subject, item: OpenItem, { borrows }: SuggestedChange):
   const isReached = (before: Outcome, after: Outcome): boolean => {
     if (!borrows && growthOf(before, after, ({ rule }) => rule === "confirm-shard-key") > 0)
       return false;
+    // A change to a test must pass it. One that only leaves it open, as with a column that the table lacks, is no help.
+    const { check = "" } = item.findings[0] ?? {};
+    if (testedChallenge(check) !== undefined) return !after.missedGates.includes(check);
     if (item.kind !== "trace") {
       const flaws = item.findings.map(flawOf);
       return flaws.length === 0 || growthOf(before, after, (it) => flaws.includes(flawOf(it))) < 0;

@@ -4,8 +4,12 @@ import {
   inOwnWords,
   messageOf,
   type OpenItem,
+  ourSheetLike,
+  readSheet,
   remedyFor,
   statementOf,
+  testedChallenge,
+  unescaped,
 } from "../../../../graders/designs/index.ts";
 import { suggestChange, type SuggestedChange } from "../../../../graders/editor/index.ts";
 import { withChallengeNote } from "../../../../graders/worksheets/index.ts";
@@ -85,6 +89,7 @@ export function ChallengeHelp({ guide, item }: Props): ReactElement {
     ([term]) => term !== idea?.name && new RegExp(`\\b${term}(?:e?s|ed)?\\b`, "i").test(shown),
   );
   const isReading = item.kind === "choose" && item.answerBy === "reading";
+  const isTest = item.findings.some(({ check }) => testedChallenge(check) !== undefined);
   // Link to the walk-through only from the user's own design, since no other board has a URL to return to.
   const stage = use(HasLessons) && use(CompareAddress) !== undefined && guide?.stage;
   return (
@@ -97,6 +102,7 @@ export function ChallengeHelp({ guide, item }: Props): ReactElement {
       ) : (
         !advice && <p>kata has no change to suggest. Answer below for the design that you mean.</p>
       )}
+      {!change && isTest && guide && <OurStatements requests={guide.requests} />}
       {terms.map(([term, meaning]) => (
         <small key={term}>
           <b>{term}</b>: {meaning}
@@ -111,6 +117,27 @@ export function ChallengeHelp({ guide, item }: Props): ReactElement {
       </div>
     </section>
   );
+}
+
+/** The reference design's steps, for a test that no change to the user's own steps passes. */
+function OurStatements({ requests }: { readonly requests: readonly string[] }): ReactNode {
+  const { subject, sheet } = useWhiteboard();
+  const { front, rows } = readSheet(sheet.text).worksheet;
+  const { diagrams, boxes } = readSheet(ourSheetLike(subject, front, rows)).board;
+  const edges = boxes.filter(({ kind }) => ["client", "gateway", "balancer"].includes(kind));
+  return diagrams
+    .filter(({ id }) => requests.includes(id))
+    .map(({ id, steps }) => (
+      <div key={id}>
+        <h5>“{subject.task.requests[id]?.label}” in our design, with our names</h5>
+        <pre translate="no">
+          {steps
+            .filter(({ from, isReply }) => !isReply && edges.every(({ name }) => name !== from))
+            .map(({ text }) => unescaped(text))
+            .join("\n\n")}
+        </pre>
+      </div>
+    ));
 }
 
 interface ChangeProps {

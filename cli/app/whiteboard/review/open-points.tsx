@@ -3,7 +3,6 @@ import { adviceOf, lineAt, messageOf, type OpenItem } from "../../../../graders/
 import { Button } from "../../../ui/parts/button.tsx";
 import { withCode } from "../findings/findings.tsx";
 import { useWhiteboard } from "../state/whiteboard.ts";
-import { QuestionChoices } from "./choice-list.tsx";
 import type { StepEditing } from "./use-step-editing.ts";
 import { targetOf, ValueChoices } from "../watch/value-choices.tsx";
 import { WrittenPart } from "./written-part.tsx";
@@ -42,9 +41,9 @@ export function OpenPoints({ points, steps }: Props): ReactElement {
 
 function Answer({ item, steps }: { item: OpenItem; steps: StepEditing }): ReactElement {
   const { says, line } = item;
-  if (item.kind === "choose") return <QuestionChoices question={item.question} />;
   const target = targetOf(says);
-  if (target) return <ValueChoices target={target} choices={[]} />;
+  const choices = item.kind === "choose" ? item.question.choices : [];
+  if (target || choices.length > 0) return <ValueChoices target={target} choices={choices} />;
   const isCondition = says.rule === "state-the-condition" || says.rule === "result-not-used";
   const text = (isCondition && messageOf(says).why) || adviceOf(says, "app");
   return (

@@ -16,6 +16,7 @@ import { useDispatch } from "../state/use-ui.ts";
 import { useWhiteboard, type Whiteboard } from "../state/whiteboard.ts";
 import { QuestionChoices, TickedQuestion } from "./choice-list.tsx";
 import { SizeForm } from "./size-form.tsx";
+import { TestOutcome } from "./test-outcome.tsx";
 import { useShow } from "./use-show.ts";
 import type { StepEditing } from "./use-step-editing.ts";
 import { partBehind, WrittenPart } from "./written-part.tsx";
@@ -43,7 +44,18 @@ export function usePrompt(item: OpenItem, steps: StepEditing): Prompt {
   const dispatch = useDispatch();
   const show = useShow();
 
-  if (item.says.rule === "scenario-fails") return testPrompt(item.says.params, item.line, steps);
+  if (item.says.rule === "scenario-fails")
+    return {
+      title: item.says.params.got,
+      summary: (
+        <TestOutcome
+          {...item.says.params}
+          challenge={item.findings[0]?.challenge}
+          isEditing={steps.isEditing}
+        />
+      ),
+      action: ["Edit the statement", () => steps.edit(item.line)],
+    };
   switch (item.kind) {
     case "unreadable":
       return {
@@ -96,26 +108,6 @@ function titleOf(item: OpenItem): string {
 function editAction({ diagram, marks, edit }: StepEditing): Action | undefined {
   const line = marks[0]?.line;
   return diagram && [line ? "Change this step" : "Add a step", () => edit(line ?? "new")];
-}
-
-/** The prompt for a scenario that has failed. It names no fix. */
-function testPrompt(
-  { story, expected, got }: Record<"story" | "expected" | "got", string>,
-  line: number | undefined,
-  steps: StepEditing,
-): Prompt {
-  const summary = (
-    <>
-      <p className="test-story">{story}</p>
-      <dl className="test-outcome">
-        <dt>Expected</dt>
-        <dd>{expected}</dd>
-        <dt>Got</dt>
-        <dd>{got}</dd>
-      </dl>
-    </>
-  );
-  return { title: got, summary, action: ["Edit the statement", () => steps.edit(line)] };
 }
 
 /** The prompt for a request that is not traced, or that lacks a step. */

@@ -6,9 +6,10 @@ import { badgeOf } from "../board/step-labels.ts";
 import type { Whiteboard } from "../state/whiteboard.ts";
 import type { EvidenceView } from "./evidence-view.ts";
 
-/** The position of a step's actor among the run's actors, which picks its color. */
+/** The position of a step's actor among the run's actors, which picks its color. It is the same in every order. */
 export function laneOf({ steps }: Run, { actor }: RunStep): number {
-  return [...new Set(steps.map((it) => it.actor).filter(Boolean))].indexOf(actor);
+  const actors = new Set(steps.map((it) => it.actor).filter(Boolean));
+  return [...actors].toSorted().indexOf(actor);
 }
 
 /** The board at one step of a run: that step's arrow and store are marked, and the run's boxes are the focus. */

@@ -125,9 +125,9 @@ function StepRow({ run, step, index, player }: StepProps): ReactElement {
           onClick={() => player.seek(index)}
         >
           {actor && <i aria-hidden="true">{actor.charAt(0)}</i>}
-          <b>{actorText(step)}</b> <time>{time}</time>{" "}
+          <b>{actorText(step)}</b>{" "}
           <span>
-            Step {index + 1} of {run.steps.length}
+            {time} · {index + 1}/{run.steps.length}
           </span>
         </button>
         {isWrong && (

@@ -13,7 +13,8 @@ import { useWhiteboard } from "../state/whiteboard.ts";
 type Target = Parameters<typeof setupEdits>[2];
 
 interface Props {
-  readonly target: Target;
+  /** What a typed value is written for. Without it, there are only the choices. */
+  readonly target: Target | undefined;
   readonly choices: readonly Choice[];
   readonly onDone?: () => void;
 }
@@ -24,7 +25,7 @@ export function targetOf({ rule, params }: Diagnostic): Target | undefined {
   return rule === "ask-name" ? { name: params.name } : undefined;
 }
 
-/** The values for a starting row's column or for a name. One click writes a value into the worksheet. */
+/** The answers to an open point, such as a starting value. One click writes an answer into the worksheet. */
 export function ValueChoices({ target, choices, onDone }: Props): ReactElement {
   const { sheet, subject } = useWhiteboard();
   const [typed, setTyped] = useState<string>();
@@ -37,7 +38,8 @@ export function ValueChoices({ target, choices, onDone }: Props): ReactElement {
       className="value-choices"
       onSubmit={(event) => {
         event.preventDefault();
-        write(setupEdits(subject, readSheet(sheet.text).worksheet, target, typed?.trim() ?? ""));
+        const { worksheet } = readSheet(sheet.text);
+        if (target && typed) write(setupEdits(subject, worksheet, target, typed));
       }}
     >
       {choices.map(({ answer, meaning, edits }) => (
@@ -45,11 +47,12 @@ export function ValueChoices({ target, choices, onDone }: Props): ReactElement {
           <code translate="no">{answer}</code> {meaning && <small>{meaning}</small>}
         </Button>
       ))}
-      {typed === undefined ? (
+      {target && typed === undefined && (
         <Button size="small" onClick={() => setTyped("")}>
           Other…
         </Button>
-      ) : (
+      )}
+      {target && typed !== undefined && (
         <div>
           <input
             ref={takeFocus}
