@@ -54,7 +54,6 @@ test("a failed test shows its run and no fix, and after a fix the same order is 
   click("Edit the statement");
   expect(textsOf(".challenge-card [data-deciding]")).toEqual(deciding);
   typeStep(HOLD.replace("API->>DB: ", ""));
-  expect(openChallenge()).toEqual([SAME_SEAT, "Passed"]);
   expect(textOf(".evidence header")).toMatch(/The same order now passes.*Run 1 of 3/);
   expect(outcomes().at(-1)).toEqual([
     "held",

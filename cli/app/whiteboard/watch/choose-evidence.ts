@@ -114,8 +114,8 @@ export function pageOfLine(
 }
 
 /**
- * The pages for a challenge. If it passed, they show the tests that it survived, in the order of its `covers`.
- * Otherwise, or if there are none, they show the paths of its requests.
+ * The pages for a challenge: its runs and, if it passed, the other tests that it survived, in the order of its
+ * `covers`. If there are none, they show the paths of its requests.
  */
 export function pagesOfChallenge(
   whiteboard: Whiteboard,
@@ -129,10 +129,10 @@ export function pagesOfChallenge(
   const paths = challenge.requests
     .flatMap((it) => blueprint.route(it) ?? [])
     .map((route) => routePage("path", route));
-  if (state !== "passed") return paths;
-  const runs = blockedPages(whiteboard, id);
   const { worksheet } = readSheet(whiteboard.sheet.text);
   const pages: EvidencePage[] = runPages(whiteboard.subject, worksheet, id, failedOrder);
+  if (state !== "passed") return pages.length > 0 ? pages : paths;
+  const runs = blockedPages(whiteboard, id);
   for (const { findings, data, in: requests = challenge.requests } of challenge.covers)
     for (const name of findings) {
       if (["race", "retry", "crash", "ids"].includes(name)) pages.push(...runs);

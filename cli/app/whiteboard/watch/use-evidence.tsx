@@ -59,7 +59,8 @@ export function useEvidence({ isExperiment = false, pages: given, ...shown }: Sh
   const context = useMemo(() => contextOf(whiteboard, finding), [whiteboard, finding]);
   // The failing run that each challenge showed last, so that a fix shows the same order again.
   const [failedOrders, setFailedOrders] = useState<Record<string, RunOrder>>({});
-  const failedOrder = challenge?.state === "passed" ? failedOrders[challenge.id] : undefined;
+  const failedOrder =
+    challenge && challenge.state !== "failed" ? failedOrders[challenge.id] : undefined;
   const pages = useMemo(() => {
     if (given) return given;
     return context ? pagesOf(context, { challenge, line, isExperiment }, failedOrder) : [];

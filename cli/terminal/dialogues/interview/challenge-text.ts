@@ -11,6 +11,7 @@ import {
   stepInQuestion,
 } from "../../../../graders/rounds/index.ts";
 import { replayTable } from "../../../ui/worksheet/replay-lines.ts";
+import { runLines } from "../../../ui/worksheet/run-lines.ts";
 import { withoutControls } from "../../../../graders/model/index.ts";
 
 const CHANGES = `To change your design, type a line like one of these. <request> is an ID above.
@@ -32,7 +33,8 @@ export function challengeParagraphs(session: Session, sheet: SheetView, width: n
   if (open === undefined) return [];
   const run = runInQuestion(open);
   const { diagram, step } = stepInQuestion(open);
-  const paragraphs = run === undefined ? [] : [`\n${replayTable(run, width).join("\n")}`];
+  const lines = run && ("order" in run ? runLines(run, width) : replayTable(run, width));
+  const paragraphs = lines === undefined ? [] : [`\n${lines.join("\n")}`];
   if (diagram !== undefined && open.entry?.state !== "passed")
     paragraphs.push(`\n${stepsText(open.design, diagram, step?.line)}\n`);
   return paragraphs;
