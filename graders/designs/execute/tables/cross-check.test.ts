@@ -1,9 +1,8 @@
-import postgres from "postgres";
 import { describe, expect, it } from "vitest";
 import { findServers } from "../../../fixtures/real-servers.ts";
 import { EXPRESSIONS } from "../values/fixtures/expressions.ts";
 import { Connections } from "./fixtures/connections.ts";
-import { recordOnPostgresql } from "./fixtures/real-postgresql.ts";
+import { evaluateOnPostgresql, recordOnPostgresql } from "./fixtures/real-postgresql.ts";
 import { holdsTable, STOCK } from "./fixtures/tables.ts";
 
 const url = findServers()?.postgres ?? "";
@@ -23,9 +22,7 @@ describe.skipIf(url === "")("a real PostgreSQL", () => {
   });
 
   it("gives the expressions the values that the evaluator's test expects", async () => {
-    const sql = postgres(url, { max: 1 });
-    const items = EXPRESSIONS.map(([text]) => text).join(", ");
-    const [row] = await sql.unsafe(`SELECT json_build_array(${items}) AS all`).finally(sql.end);
-    expect(row?.["all"]).toEqual(EXPRESSIONS.map(([, value]) => value));
+    const texts = EXPRESSIONS.map(([text]) => text);
+    expect(await evaluateOnPostgresql(url, texts)).toEqual(EXPRESSIONS.map(([, value]) => value));
   });
 });
