@@ -20,7 +20,7 @@ import { knownData } from "../syntax/drawing/known-data.ts";
 import { readLabels } from "../syntax/drawing/read-labels.ts";
 import type { PathContext } from "./steps/path-context.ts";
 import { readListing } from "./steps/read-listing.ts";
-import { readSetup } from "../syntax/checks/read-setup.ts";
+import { readSetup } from "../syntax/drawing/read-setup.ts";
 import { readPath } from "./steps/read-path.ts";
 import { ignoredText } from "./ignored-text.ts";
 import { matchNames } from "./names/match-names.ts";

@@ -4,7 +4,7 @@ import { findTable } from "../../execute/compile/tables.ts";
 import { constant } from "../../model/expressions.ts";
 import type { Expr } from "../../model/statement.ts";
 import { parseValue } from "../../syntax/checks/parse-check.ts";
-import { printStart } from "../../syntax/checks/read-setup.ts";
+import { printStart } from "../../syntax/drawing/read-setup.ts";
 import type { DesignParts } from "../../syntax/document/read-design-parts.ts";
 import { printExpr } from "../../syntax/sql/print-expr.ts";
 import type { NumberedLine } from "../../text/numbered-line.ts";

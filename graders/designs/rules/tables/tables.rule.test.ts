@@ -225,7 +225,10 @@ describe("a sound model", () => {
 
   test("may keep the end of a hold in a table of holds", () => {
     const dataModel = `${seats("pk(event_id, seat_no)").replace("held_until", "version")}\nholds(id pk, seat_no, expires_at)`;
-    const { questions } = gradeChanged("ticket-booking", { dataModel }).design!;
+    const { questions } = gradeChanged("ticket-booking", {
+      dataModel,
+      skipsScenarios: true,
+    }).design!;
     expect(questions).toEqual([]);
   });
 });

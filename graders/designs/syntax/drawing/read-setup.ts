@@ -5,7 +5,7 @@ import { tidyText } from "../reader/tokenize.ts";
 import { parseRedis } from "../redis/parse-redis.ts";
 import { parseSql } from "../sql/parse-sql.ts";
 import { printExpr } from "../sql/print-expr.ts";
-import { parseValue } from "./parse-check.ts";
+import { parseValue } from "../checks/parse-check.ts";
 
 const NAME = String.raw`[\p{L}_][\p{L}\p{N}_]*`;
 const LET = new RegExp(String.raw`^let (?::|(${NAME})\.)(${NAME}) ?= ?(.+)$`, "iu");
