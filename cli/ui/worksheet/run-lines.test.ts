@@ -46,9 +46,10 @@ test("a failing run shows each statement, its comparisons, the row, the reply an
   ]);
 });
 
-test("a run shows clock jumps, jobs, a deleted row and the default stop", () => {
+test("a run shows clock jumps, checks, jobs, a deleted row and the default stop", () => {
   const run = withSteps(
     { result: { kind: "clock", seconds: 1200 } },
+    { actor: "Ana", request: "buy", result: { kind: "check", effect: "stops" } },
     { actor: "Sweeper", result: { kind: "changed", rows: 1 }, after: [null] },
     {
       actor: "Ben",
@@ -61,10 +62,12 @@ test("a run shows clock jumps, jobs, a deleted row and the default stop", () => 
   expect(runLines(run, 80).slice(3, -1)).toEqual([
     "1. Clock, 12:20:00",
     "   20 min later.",
-    "2. Sweeper (job), 12:20:00",
+    "2. Ana, 12:20:00",
+    "   The request stops.",
+    "3. Sweeper (job), 12:20:00",
     "   1 row changed.",
     "   seats 14C: does not exist",
-    "3. Ben, 12:20:00",
+    "4. Ben, 12:20:00",
     "   0 rows changed. By default, the request stops here and rolls back.",
   ]);
 });

@@ -67,7 +67,7 @@ export function resultText({ result }: RunStep): string {
     case "waits":
       return `Waits for ${result.for}’s lock`;
     case "check":
-      return CHECKS[result.then];
+      return CHECKS[result.effect];
     case "provider":
       return PROVIDER_ACTIONS[result.action];
     case "clock":

@@ -75,6 +75,9 @@ function askedItem({ items: [item] }: LevelVerdict): OpenItem | undefined {
 function Goals({ verdict }: LevelProps): ReactElement {
   const [item] = verdict.items;
   const question = item && askedItem(verdict) !== undefined && (item.ask ?? statementOf(item.says));
+  // A failed test has its own place below the goals.
+  const firstUnmet = verdict.goals.find(({ isMet }) => !isMet);
+  const shownBelow = item?.says.rule === "scenario-fails" ? firstUnmet?.detail : question;
   return (
     <ul className="level-goals" aria-label="Goals" aria-live="polite">
       {verdict.goals.map(({ id, text, isMet, detail }) => {
@@ -83,7 +86,8 @@ function Goals({ verdict }: LevelProps): ReactElement {
           <li key={id} data-goal={id}>
             <StateMark state={isMet ? "passed" : unmetState} isLabeled />
             <span>
-              {withCode(text)} {detail && detail !== question && <small>{withCode(detail)}</small>}
+              {withCode(text)}{" "}
+              {detail && detail !== shownBelow && <small>{withCode(detail)}</small>}
             </span>
           </li>
         );
@@ -98,7 +102,8 @@ function NextMove(props: Props & { readonly notice: string | undefined }): React
   const { board, sheet, editedSheet } = useWhiteboard();
   const [item] = verdict.items;
   const asked = askedItem(verdict);
-  const prompted = item?.says.rule === "scenario-fails" ? item : asked;
+  const isTest = item?.says.rule === "scenario-fails";
+  const prompted = isTest ? item : asked;
   const used = board.diagrams.flatMap((it) => it.steps).flatMap(({ from, to }) => [from, to]);
   const unused = board.boxes.findLast(({ name }) => !used.includes(name));
   const isUntouched = sheet.text === level.sheet && editedSheet.text === level.sheet;
@@ -116,7 +121,7 @@ function NextMove(props: Props & { readonly notice: string | undefined }): React
           No step uses <b>{unused.name}</b> yet, so it changes nothing.
         </p>
       )}
-      {isUntouched && (
+      {isUntouched && !isTest && (
         <p>
           Click a box, an arrow or a step, and change it. Then run your design.
           {needsMoreThanSize && " Resizing alone does not solve this level."}

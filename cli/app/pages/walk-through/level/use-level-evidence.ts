@@ -57,6 +57,7 @@ export function useLevelEvidence(stage: WalkThroughStage, verdict: LevelVerdict)
       gauge: later.includes(it.name) ? undefined : it.gauge,
     })),
     arrows: arrows.map((it) => (later.includes(it.to) ? { ...it, state: "plain" } : it)),
+    focus: pages?.[0]?.kind === "run" ? evidence.canvas.focus : undefined,
   };
   return { ...evidence, canvas };
 }
