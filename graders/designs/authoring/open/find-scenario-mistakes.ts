@@ -6,7 +6,7 @@ import type { PlacedProblem } from "./parse-system.ts";
 
 /** Reports the names in a problem's scenarios that refer to nothing. A grade could not run such a scenario. */
 export function findScenarioMistakes(task: DesignTask): PlacedProblem[] {
-  const { scenarioSetup: setup, challenges } = task;
+  const { scenarioSetup: setup, challenges = [] } = task;
   const ofChallenges = challenges.flatMap(({ id, scenarios }) => {
     const place = ["design", "challenges", id, "scenarios"];
     if (scenarios === undefined) return [];
