@@ -55,19 +55,24 @@ export const ScenarioCall = z.strictObject({
 });
 export type ScenarioCall = z.infer<typeof ScenarioCall>;
 
+export const Wait = z.strictObject({ wait: Amount });
+export const JobsRun = z.strictObject({ jobs: z.literal(true) });
+
 /** A call, a clock jump during which the design's jobs run on their timers, or a run of every job now. */
-export const ScenarioEvent = z.union([
-  ScenarioCall,
-  z.strictObject({ wait: Amount }),
-  z.strictObject({ jobs: z.literal(true) }),
-]);
+export const ScenarioEvent = z.union([ScenarioCall, Wait, JobsRun]);
 export type ScenarioEvent = z.infer<typeof ScenarioEvent>;
+
+export const Race = z.strictObject({
+  race: z.array(z.array(ScenarioEvent).min(1).max(6)).min(2).max(3),
+});
+
+export const CountedCalls = z.strictObject({ call: Id.optional(), by: Text.optional() });
 
 const Observation = {
   /** `lostPayments` are calls that were refused, although the provider has kept their money. */
   count: z.enum(["successes", "lostPayments"]).default("successes"),
   /** The calls that count. By default, all do. */
-  of: z.array(z.strictObject({ call: Id.optional(), by: Text.optional() })).default([{}]),
+  of: z.array(CountedCalls).default([{}]),
   /** What happened instead of the expected outcome: "Both get it". */
   got: Text,
 };
@@ -84,12 +89,7 @@ export const Scenario = z.strictObject({
   onlyWith: Id.optional(),
   /** What happens, in order. The threads of a `race` run in every interleaving. */
   steps: z
-    .array(
-      z.union([
-        ScenarioEvent,
-        z.strictObject({ race: z.array(z.array(ScenarioEvent).min(1).max(6)).min(2).max(3) }),
-      ]),
-    )
+    .array(z.union([ScenarioEvent, Race]))
     .min(1)
     .max(20),
   never: z.array(Never).default([]),

@@ -1,11 +1,15 @@
 import {
+  CountedCalls,
   Input,
+  JobsRun,
   Must,
   Never,
+  Race,
   Scenario,
   ScenarioCall,
   ScenarioSetup,
   Signature,
+  Wait,
 } from "../../problem/scenario.ts";
 import { type DescribedPart, part } from "./part.ts";
 
@@ -51,10 +55,17 @@ export const SCENARIO_PARTS: readonly DescribedPart[] = [
     must: "What must happen. Without it, a design that turns everybody away would pass.",
   }),
   part("Call in a scenario", ScenarioCall, {
-    call: "The request.",
+    call: "The ID of the request that is called.",
     by: "The caller's name: `Ana`.",
     with: "The inputs that differ from their usual values.",
     mayCrash: "Whether the server may crash after any statement of this call.",
+  }),
+  part("Wait in a scenario", Wait, { wait: "How far the clock jumps, such as `2 * holdTime`." }),
+  part("Jobs in a scenario", JobsRun, { jobs: "Runs every job of the design now." }),
+  part("Race in a scenario", Race, { race: "Two or three threads, each a list of steps." }),
+  part("Counted calls", CountedCalls, {
+    call: "Only the calls of this request count.",
+    by: "Only the calls of this caller count.",
   }),
   part("What must never happen", Never, {
     ...OBSERVATION,
