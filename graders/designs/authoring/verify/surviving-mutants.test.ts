@@ -155,3 +155,11 @@ test.each([
 ])("it is no kill if %s", (title, fate) => {
   expect(fateOf(answerMutants("uber").find((it) => it.title === title)!)).toBe(fate);
 });
+
+test.each([
+  "reserve: the update of `seats` does not test `(status = 'free' or (status = 'held' and heldUntil < now()))`",
+  "buy: the update of `seats` does not test `bookingID = :holdId`",
+  "buy: `write seats` from Booking service to Booking DB is deleted",
+])("ticket booking fails without a question if %s", (title) => {
+  expect(fateOf(answerMutants("ticket-booking").find((it) => it.title === title)!)).toBe("killed");
+});
