@@ -1,13 +1,10 @@
-/** Steps that reserve a seat with a race: a check, and then a separate write. */
-const RACING_STEPS: readonly string[] = [
-  "Booking service->>Booking DB: read seats",
-  "Booking service->>Booking DB: write seats after a separate check",
-];
+/** The condition with which our answer to ticket booking holds a seat. */
+export const SAFE_CONDITION = "status = 'free' or (status = 'held' and heldUntil < now())";
 
-/** The conditional write that our answer has instead. */
-const SAFE_STEP = "Booking service->>Booking DB: write seats only if a condition holds";
+/** A condition that lets a fan take a seat while another's hold lasts. */
+export const RACING_CONDITION = "status = 'free' or heldUntil > now()";
 
 /** Plants the race in our answer worksheet for ticket booking. */
 export function withRace(answerSheet: string): string {
-  return answerSheet.replace(SAFE_STEP, RACING_STEPS.join("\n  "));
+  return answerSheet.replace(SAFE_CONDITION, RACING_CONDITION);
 }

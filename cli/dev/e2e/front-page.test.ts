@@ -3,7 +3,7 @@ import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect } from "vitest";
 import { PACKAGE_ROOT } from "../../../graders/files/package-root.ts";
-import { withRace } from "../demo/racing-sheet.ts";
+import { RACING_CONDITION, withRace } from "../demo/racing-sheet.ts";
 import { IN_BROWSER, test } from "./chromium.ts";
 import { openApp } from "./opened-app.ts";
 import { awkwardFolder, runCli } from "./run-cli.ts";
@@ -24,7 +24,7 @@ test("the demo shows both halves, with the grade that the README quotes", () => 
   const { stdout, status } = spawnSync(process.execPath, [demo], { env, encoding: "utf8" });
   // A busy machine does not measure the budgets, so only the properties are certain.
   expect(stdout).toMatch(
-    /Score 0\/100[^]*properties 70\/70[^]*A and B both believe[^]*0 rows[^]*passes: 100/,
+    /Score 0\/100[^]*properties 70\/70[^]*Ben overwrote Ana[^]*0 rows changed[^]*passes: 100/,
   );
   for (const part of quotedOutput("grade")) expect(stdout).toContain(part);
   expect(status, stdout).toBe(0);
@@ -44,22 +44,20 @@ test("the board does what the README's pictures say", IN_BROWSER, async ({ newPa
   await runCli(folder, ["worksheet", "ticket-booking", "--for", "answers", "--out", sheet]);
   writeFileSync(sheet, withRace(readFileSync(sheet, "utf8")));
   // A small window keeps the text legible in the narrow column of a README.
-  const page = await newPage({ viewport: { width: 1440, height: 860 }, deviceScaleFactor: 1.5 });
+  const page = await newPage({ viewport: { width: 1440, height: 900 }, deviceScaleFactor: 1.5 });
   await (await openApp(folder)).visit(page, "/designs/ticket-booking");
   const board = new WhiteboardPage(page);
   await board.stage("Review").click();
-  const ending = board.tray().getByRole("status");
-  await ending.waitFor();
-  await expect.poll(() => board.coveredBoxes()).toEqual([]);
-  await expectText(ending).toContain("A and B both believe");
-
-  await board.button(/^Change this step/).click();
-  await board.field("Step").fill(new Tutorial(README).value("Change that step to {}"));
-  await board.field("Step").press("Enter");
   const readme = new Tutorial(README);
+  await expectText(board.tray()).toContain("Ben overwrote Ana");
   const failed = await readme.picture(page);
   await expectText(board.openChallenge()).toContain(failed.split('"')[1]);
 
+  await board.button("Edit the statement").click();
+  const step = board.field("Step");
+  const condition = readme.value("Change that condition to {}");
+  await step.fill((await step.inputValue()).replace(RACING_CONDITION, condition));
+  await step.press("Enter");
   await board.button("Run it").click();
   await expectText(board.openChallenge()).toContain("Passed");
   const passed = await readme.picture(page);
