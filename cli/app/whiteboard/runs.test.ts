@@ -4,8 +4,6 @@ import { expect, test } from "vitest";
 import {
   HOLD,
   SEAT,
-  SEATS,
-  TAKE,
   type TicketDesign,
   ticketSheet,
 } from "../../../graders/fixtures/ticket-design.ts";
@@ -15,10 +13,15 @@ import { openChallenge, renderReview, textOf, typeStep } from "./fixtures/render
 
 const SAME_SEAT = "Two fans want the same seat";
 const INVERTED = HOLD.replace("< now()", "> now()");
+const KEY_PER_FAN = {
+  boxes: "| Redis | cache |",
+  reserve: `API->>DB: SELECT status FROM seats WHERE ${SEAT}, and stop if status = 'sold'
+API->>Redis: SET hold:{seatId}:{userId} 1 NX EX 600`,
+};
 
-function openTest(design: TicketDesign): () => string {
+function openTest(design: TicketDesign, title = SAME_SEAT): () => string {
   const text = renderReview("ticket-booking", ticketSheet(design));
-  if (openChallenge()[0] !== SAME_SEAT) click(new RegExp(`^${SAME_SEAT}`));
+  if (!openChallenge()[0].startsWith(title)) click(new RegExp(`^${title}`));
   return text;
 }
 
@@ -90,21 +93,18 @@ test("a step that only names its technique opens in the editor", () => {
 });
 
 test("with many stored values, a step lists only the rows that it changed", () => {
-  openTest({
-    boxes: "| Redis | cache |",
-    reserve: `API->>DB: SELECT status FROM seats WHERE ${SEAT}, and stop if status = 'sold'
-API->>Redis: SET hold:{seatId}:{userId} 1 NX EX 600`,
-  });
+  openTest(KEY_PER_FAN);
   expect(textsOf(".run-table [data-tone=bad] dt")).toEqual(["hold:14C:ben"]);
   expect(textOf(".run-expected .run-stored")).toBe("hold:14C:bendoes not exist");
 });
 
-test("help offers no change that leaves the test open, and shows our statement instead", () => {
-  openTest({
-    tables: SEATS.replace("status", "phase"),
-    setup: "start: seats(phase = 'free')",
-    reserve: `API->>DB: UPDATE seats SET ${TAKE.replace("status", "phase")} WHERE ${SEAT}`,
-  });
+test("if no change to the user's steps passes the test, help shows our statements", () => {
+  const sweep = "Sweeper->>DB: UPDATE seats SET status = 'free' WHERE held_until < now()";
+  openTest(
+    { boxes: "| Sweeper | worker |", jobs: [`loop every 1m\n${sweep}\nend`] },
+    "A hold runs out",
+  );
+  expect(textOf(".evidence header")).toContain("Sweeper overwrote Ana’s write");
   click("I don’t know");
   expect(textOf(".challenge-help pre")).toContain("< now()");
   expect(screen.queryByText("Make this change")).toBeNull();

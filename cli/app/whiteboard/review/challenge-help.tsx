@@ -123,6 +123,7 @@ export function ChallengeHelp({ guide, item }: Props): ReactElement {
 function OurStatements({ requests }: { readonly requests: readonly string[] }): ReactNode {
   const { subject, sheet } = useWhiteboard();
   const { front, rows } = readSheet(sheet.text).worksheet;
+  if (front === undefined) return undefined;
   const { diagrams, boxes } = readSheet(ourSheetLike(subject, front, rows)).board;
   const edges = boxes.filter(({ kind }) => ["client", "gateway", "balancer"].includes(kind));
   return diagrams
