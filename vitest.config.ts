@@ -48,7 +48,7 @@ const SLOW = [
   "graders/katas/verify/{checks/scaling-round,checks/verdicts-kept,verdicts/carry-scores}.test.ts",
   "graders/kit/{check/linear/explain,check/linear/linearizable,sim/determinism}.test.ts",
   "cli/terminal/dialogues/{interview/interview,watch/watch-file}.test.ts",
-  "cli/mcp/{loose-calls,redrawing,round-tools,study-tools}.test.ts",
+  "cli/mcp/{loose-calls,redrawing,round-tools,statements,study-tools}.test.ts",
   "cli/terminal/commands/{design/play-level,setup/doctor}.test.ts",
   "cli/ui/grade/grade-text.test.ts",
   "cli/workspace/adapter/{broken-drills,reading/pack-course,reading/read-manual,search/search,self-ratings}.test.ts",

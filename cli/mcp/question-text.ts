@@ -1,10 +1,12 @@
-import { readBoard, statementOf } from "../../graders/designs/index.ts";
+import { isOpenPoint, readBoard, statementOf } from "../../graders/designs/index.ts";
 import {
+  askedSetup,
   canSkip,
   type ChoiceQuestion,
   choiceQuestions,
   gradeNow,
   isWhy,
+  itemOptions,
   numberedSteps,
   openEntry,
   ownDesign,
@@ -82,7 +84,18 @@ function directions({ session, sheet }: Round, open: OpenProbe, ask: string): st
     return `Ask, and name no failure: ${ask}\nDraw what they add or change, then call next_question.`;
   // Uses the open item's kind rather than the probe's topic, since one challenge can alternate between a failure and
   // a missing detail.
-  const item = openEntry(session, sheet)?.item;
+  const asked = openEntry(session, sheet);
+  const item = asked?.item;
+  if (asked !== undefined && askedSetup(asked) !== undefined)
+    return paragraphs(
+      `kata needs this to run their statements: ${ask}\nTell them that the clock has stopped for it, and that it does not count as help. Draw their value alone as one of \`changes\`. ${GIVING_UP}`,
+      bulletList(
+        "You may read these out:",
+        itemOptions(asked).map(({ text }) => text),
+      ),
+    );
+  if (item?.kind === "clarify" && isOpenPoint(item))
+    return `Ask as a deep dive, and suggest nothing: ${ask}\nDraw their statement with exactly the values and conditions that they give, even wrong ones. ${GIVING_UP}`;
   const ofItem = item?.kind === "failure" ? "weakness" : "silence";
   switch (item === undefined ? probe.topic : ofItem) {
     case "estimate":

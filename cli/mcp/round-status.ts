@@ -5,9 +5,17 @@ import type { Round } from "./round.ts";
 const MINUTE_MS = 60_000;
 
 /** The clock, and the section that the schedule has reached. */
-export function clockLine({ at, totalMs, isPaused, events: [started] }: Session): string {
+export function clockLine(session: Session): string {
+  const {
+    at,
+    totalMs,
+    isPaused,
+    isAskingSetup,
+    events: [started],
+  } = session;
   const clock = `Clock: ${clockText(at)} of ${clockText(totalMs)}`;
   if (isPaused) return `${clock}, paused until the candidate speaks.`;
+  if (isAskingSetup) return `${clock}, stopped for a question about a name or a starting row.`;
   let endMs = 0;
   const plan = started?.kind === "started" ? started.plan : [];
   const due = plan.find(({ minutes }) => at < (endMs += minutes * MINUTE_MS));

@@ -5,6 +5,7 @@ import {
   refusal,
   type Session,
   type SessionEvent,
+  setupClockEvents,
   type SheetView,
   stamp,
   type UntimedEvent,
@@ -99,6 +100,8 @@ export class Round {
     for (const event of untimed)
       for (const next of [...snapshotsBefore(session, event, this.sheet), event])
         session.apply(stamp({ ...next, epochMs }, at));
+    for (const event of setupClockEvents(session, this.sheet))
+      session.apply(stamp({ ...event, epochMs }, at));
     const events = session.events.slice(position);
     await this.#host.workspace.rounds.log({ id: stored.id, position, events });
     return events;

@@ -143,7 +143,7 @@ export { isAnswerLine } from "./syntax/answers/is-answer-line.ts";
 export { meaningOf } from "./problem/meanings/meanings.ts";
 export { causeText } from "./incidents/incident-messages.ts";
 export { type OpenItem, questionItem, tickItem } from "./advice/agenda/open-items.ts";
-export { isOpenPoint, testedChallenge } from "./advice/agenda/open-points.ts";
+export { isOpenPoint, setupTargetOf, testedChallenge } from "./advice/agenda/open-points.ts";
 export { checkResult, checksOf } from "./advice/compare/compare-checks.ts";
 export { compareDesigns } from "./advice/compare/compare-designs.ts";
 export { CLEARLY_SLOWER } from "./advice/compare/compare-requests.ts";

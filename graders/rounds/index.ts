@@ -94,7 +94,7 @@ export {
 export { conductSession } from "./design/interviewer/conduct-session.ts";
 export { type Floor, floorOf } from "./design/interviewer/floor.ts";
 export { idleReply } from "./design/interviewer/idle-reply.ts";
-export { hintFor } from "./design/interviewer/give-hint.ts";
+export { hintFor, NO_SETUP_HINT } from "./design/interviewer/give-hint.ts";
 export { interviewerOf } from "./design/interviewer/choose-interviewer.ts";
 export { stamp } from "./design/interviewer/clock.ts";
 export type { Command } from "./design/interviewer/command.ts";
@@ -106,6 +106,8 @@ export { searchQuestions } from "./design/search-questions.ts";
 export { unfinishedMessage } from "./design/notation/unfinished-message.ts";
 export { transcriptOf } from "./design/report/transcript.ts";
 export { usualQuestions } from "./design/interviewer/usual-questions.ts";
+export { askedSetup, setupClockEvents } from "./design/challenges/setup-question.ts";
+export { asksForStatement } from "./design/challenges/statement-question.ts";
 export { isAboutRight, unaskedSilence } from "./design/interviewer/next-probe.ts";
 
 export { weakPoints } from "./design/probes/weak-points.ts";
@@ -114,7 +116,7 @@ export { stepPick } from "./design/weakest/pick-weakest.ts";
 export { type Turn, turnEvent } from "./design/assisted/turn-events.ts";
 export { withheldInputs } from "./design/interviewer/hear-field.ts";
 export { isWhy } from "./design/probes/why/next-discussion.ts";
-export { questionIn, tickedQuestionId } from "./design/challenges/item-options.ts";
+export { itemOptions, questionIn, tickedQuestionId } from "./design/challenges/item-options.ts";
 export { type OpenEntry, openEntry, stepInQuestion } from "./design/challenges/open-entry.ts";
 export { unposedEntries } from "./design/challenges/pose-entry.ts";
 export { runInQuestion } from "./design/challenges/run-in-question.ts";

@@ -70,6 +70,7 @@ export function gradeWorksheet(
     threshold,
     rulings,
     skipsIncidents: options.skipsIncidents,
+    unasked: options.unasked,
   });
   const { diagram, api, dataModel } = judged;
   const filled = SLOT_IDS.filter((id) =>

@@ -65,7 +65,7 @@ export function WhiteboardView(props: Props): ReactElement {
   const changed = live?.session.change?.set ?? page.changed;
   const isPosed = live?.posedEntry !== undefined;
   const whiteboard = useWhiteboardState({ ...page, changed }, sheet, ui, isPosed);
-  const round = useRound(sheet, dispatch, props);
+  const round = useRound(sheet, whiteboard.sheet.text, dispatch, props);
   const [nextSlot, setNextSlot] = useState<HTMLElement | null>(null);
   const keptView = useRef<KeptView>(undefined);
   useShortcuts(whiteboard, dispatch, actions);

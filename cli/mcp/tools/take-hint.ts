@@ -1,5 +1,5 @@
 import { z } from "zod";
-import { hintFor } from "../../../graders/rounds/index.ts";
+import { hintFor, NO_SETUP_HINT } from "../../../graders/rounds/index.ts";
 import { findKataSlug } from "../find-slug.ts";
 import { openChoices } from "../question-text.ts";
 import { Round } from "../round.ts";
@@ -31,6 +31,7 @@ export const TAKE_HINT = defineTool({
       return bulletList(`${hints.length} of ${total} hints, the newest last:`, hints);
     }
     const round = await Round.underWay(call);
+    if (round.session.isAskingSetup) return NO_SETUP_HINT;
     // The first hint lists the question's choices. The terminal shows them with the question, and the general hint
     // assumes that they are known.
     const choices = openChoices(round)?.choices.map(({ id, meaning }) => meaning || id) ?? [];

@@ -27,14 +27,17 @@ export function gradeNow(session: Session, text: string): WorksheetReport {
   return report;
 }
 
+/** @param unasked the IDs of the challenges whose open runs cost nothing */
 export function gradeSheet(
   { system }: Session,
   text: string,
   set: Overrides = {},
+  unasked: readonly string[] = [],
 ): WorksheetReport {
   return gradeWorksheet(system, parseWorksheet(text), {
     reveal: true,
     threshold: PASS_MARK_PERCENT,
     set,
+    unasked,
   });
 }

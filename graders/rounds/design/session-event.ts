@@ -201,6 +201,8 @@ export type SessionEvent = { readonly at: number; readonly epochMs?: number } & 
   | { readonly kind: "time-up" }
   | { readonly kind: "paused" }
   | { readonly kind: "continued" }
+  /** While a question about a name or a starting row is open, the clock stops. Unlike a pause, this hides nothing. */
+  | { readonly kind: "setup-question"; readonly isOpen: boolean }
   | { readonly kind: "done" }
   /** With `isInApp`, the assistant is the model that the user has connected to `kata open`. */
   | {

@@ -173,6 +173,7 @@ const FIELDS: Readonly<Record<SessionEvent["kind"], z.ZodRawShape>> = {
   "time-up": {},
   paused: {},
   continued: {},
+  "setup-question": { isOpen: z.boolean() },
   done: {},
   handover: { to: z.enum(INTERVIEWERS), isInApp: z.boolean().optional() },
   turn: { speaker: z.enum(SPEAKERS), text, question: z.int().nonnegative().optional() },

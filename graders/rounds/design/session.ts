@@ -52,6 +52,8 @@ export class Session {
   /** Whether that assistant is the user's model in the app, where kata records both sides. */
   isInApp = false;
   isPaused = false;
+  /** Whether a question about a name or a starting row is open. */
+  isAskingSetup = false;
   isTimeUp = false;
   isDone = false;
 
@@ -87,6 +89,10 @@ export class Session {
   get isScopeAgreed(): boolean {
     const ends = ["section", "handover", "twist", "done"];
     return !this.isReactive || this.events.some(({ kind }) => ends.includes(kind));
+  }
+
+  get isClockStopped(): boolean {
+    return this.isPaused || this.isAskingSetup;
   }
 
   get isInLastSection(): boolean {
@@ -159,6 +165,9 @@ export class Session {
       case "paused":
       case "continued":
         this.isPaused = event.kind === "paused";
+        break;
+      case "setup-question":
+        this.isAskingSetup = event.isOpen;
         break;
       case "handover":
         this.isAssisted = event.to === "assistant";

@@ -5,6 +5,8 @@ import { SLOT_IDS } from "../../designs/syntax/document/slots.ts";
 /** The worksheet that is being filled in, as it is now. */
 export interface SheetView {
   readonly text: string;
+  /** The session time of the last edit on the whiteboard, even if `text` does not have it yet. */
+  readonly editedAtMs?: number;
   /** Whether the row or slot with this ID is blank. */
   isBlank(id: string): boolean;
 }

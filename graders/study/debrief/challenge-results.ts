@@ -168,6 +168,7 @@ function unclearedState(
   { session, asked, explained }: Interview,
   now: ChallengeVerdict,
 ): ChallengeResult["state"] {
+  if (now.reasons[0]?.rule === "challenge-not-asked") return "not-tested";
   // With a human interviewer, kata does not know what was asked or answered.
   if (!session.isReactive) return now.state === "failed" ? "failed" : "not-checked";
   if (!asked.has(now.id)) return "never-asked";

@@ -81,7 +81,11 @@ export function gradeInterview(
   const all = [...results.basics, ...results.challenges, ...fixedBasics];
   const unsolved = all.filter(isUnsolved);
   const isCutShort =
-    !best.reached && unsolved.length === 0 && all.some(({ state }) => state === "never-asked");
+    !best.reached &&
+    unsolved.length === 0 &&
+    all.some(
+      ({ state }) => state === "never-asked" || (state === "not-tested" && session.isReactive),
+    );
   const drawing = drawingLevel(setup.level, score, results, isCutShort);
 
   const unverified = all.filter(({ state }) => state === "on-your-word");

@@ -13,7 +13,12 @@ export function notJudged(session: Session, score: RoundScore): string[] {
     shorten(requests[id]?.label ?? id, WORDS.request),
   );
   const undos = session.events.filter(({ kind }) => kind === "rewound").length;
+  const untested = score.best.design.challenges.filter(
+    ({ reasons }) => reasons[0]?.rule === "challenge-not-asked",
+  ).length;
   return [
+    untested > 0 &&
+      `${untested} open ${plural(untested, "test")}. You can still write the statements and see them run, on the board or with \`kata worksheet grade\`. This result stays as it is.`,
     diagram.isDrawn &&
       optional.length > 0 &&
       `${optional.length} of ${Object.keys(requests).length} requests, optional and not drawn in full: ${listWithin(optional, WORDS.requests).join("; ")}.`,

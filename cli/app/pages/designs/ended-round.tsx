@@ -72,6 +72,7 @@ export function EndedRound({
   const twisted = useMemo(() => ({ ...page, changed: session.change?.set }), [page, session]);
   const hasNewFigures = Object.keys(twisted.changed ?? {}).length > 0;
   const [boardStage, setBoardStage] = useState<"review" | "defend">();
+  const hasOpenTests = grade.challenges?.some((it) => it.state === "not-tested") === true;
   const hasModel = useModel() !== null;
   const copyButton = <ReviewRequestButton system={system} sheet={handedIn} round={id} />;
   const title = <title>{`Your mock interview: ${page.system.title} · kata`}</title>;
@@ -96,7 +97,9 @@ export function EndedRound({
     <div className="page designs-page">
       {title}
       <PageHeader isCompact title={`Your mock interview: ${page.system.title}`}>
-        <Button onClick={() => setBoardStage("review")}>See your design under load</Button>
+        <Button onClick={() => setBoardStage("review")}>
+          {hasOpenTests ? "Complete the open tests" : "See your design under load"}
+        </Button>
         {hasModel ? (
           <ReportButton
             page={twisted}

@@ -56,6 +56,7 @@ export class LiveRound {
   #spokeAt = 0;
   #view: SheetView = viewSheet("");
   #edit = { text: "", at: -Infinity };
+  #editedAtMs = 0;
   #lastEventAt = now();
   #wake = (): void => {};
   #onFollow = (): void => {};
@@ -80,9 +81,9 @@ export class LiveRound {
   }
 
   get elapsedMs(): number {
-    const { at, isPaused, isDone, isAssisted } = this.session;
+    const { at, isClockStopped, isDone, isAssisted } = this.session;
     if (isAssisted) return assistedTime(this.session, epochMs());
-    return at + (isPaused || isDone ? 0 : now() - this.#lastEventAt);
+    return at + (isClockStopped || isDone ? 0 : now() - this.#lastEventAt);
   }
 
   get floor(): Floor {
@@ -139,7 +140,7 @@ export class LiveRound {
     await conductSession(session, {
       now,
       nextLine: (ms) => this.#nextLine(ms, signal),
-      sheet: () => this.#look(),
+      sheet: () => ({ ...this.#look(), editedAtMs: this.#editedAtMs }),
       edit: (change) => {
         this.#view = viewSheet(edit(change));
         this.#edit = { text: this.#view.text, at: -Infinity };
@@ -181,6 +182,11 @@ export class LiveRound {
     const isAnswer = this.posedEntry !== undefined;
     this.#edit = { text, at: isAnswer || this.#view.text === "" ? -Infinity : now() };
     if (isAnswer) this.#wake();
+  }
+
+  /** Keeps the interviewer from moving on while the candidate works on a change that it cannot see yet. */
+  noteEdit(): void {
+    this.#editedAtMs = this.elapsedMs;
   }
 
   /** Adds the final worksheet to the log of a finished interview. */

@@ -30,6 +30,7 @@ export function RoundClock({ live, children }: Props): ReactElement {
         {leftMs < 0 ? "is over" : `${clockText(leftMs)} left`}
         <span className="soft">
           {clockText(live.elapsedMs)} of {clockText(totalMs)}
+          {live.session.isAskingSetup && ", stopped for names and starting rows"}
         </span>
       </p>
       {!isAssisted && (

@@ -45,9 +45,13 @@ const STAGES: Readonly<Partial<Record<Session["section"]["id"], BoardTab>>> = {
 
 export const RoundContext = createContext<Round | undefined>(undefined);
 
-/** Connects a mock interview to the board: it reads the worksheet, highlights boxes and locks grading. */
+/**
+ * Connects a mock interview to the board: it reads the worksheet, highlights boxes and locks grading.
+ * @param gradedText the worksheet without the pending changes of an open editor
+ */
 export function useRound(
   sheet: Sheet,
+  gradedText: string,
   dispatch: Dispatch,
   { live, interviewPanel }: RoundProps,
 ): Round {
@@ -81,7 +85,12 @@ export function useRound(
     sheet.receive((text) => (edited = change(text)));
     return edited;
   });
-  useEffect(() => live?.setSheet(sheet.text), [live, sheet.text]);
+  const posed = live?.posedEntry;
+  // An answer can take several picks in the editor, and only the whole answer is scored.
+  const shown = posed === undefined ? sheet.text : gradedText;
+  useEffect(() => live?.setSheet(shown), [live, shown]);
+  const noteEdit = useEffectEvent(() => live?.noteEdit());
+  useEffect(() => noteEdit(), [sheet.text]);
   useEffect(() => {
     if (live === undefined || live.session.isDone) return undefined;
     const mounted = new AbortController();
@@ -94,7 +103,6 @@ export function useRound(
       dispatch.endRound();
     };
   }, [live, dispatch]);
-  const posed = live?.posedEntry;
   useEffect(() => {
     if (posed === undefined) return undefined;
     dispatch.resetScenario();

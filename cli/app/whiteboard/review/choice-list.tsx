@@ -4,6 +4,7 @@ import {
   type OpenQuestion,
   SOMETHING_ELSE,
   withEdits,
+  setupTargetOf,
 } from "../../../../graders/designs/index.ts";
 import { dropDirectArrows, tickAnswer } from "../../../../graders/editor/index.ts";
 import { keepingPlaces } from "../layout/keep-places.ts";
@@ -13,7 +14,7 @@ import { useWhiteboard } from "../state/whiteboard.ts";
 import { withSettings } from "../watch/remedies.ts";
 import { choiceText, SOMETHING_ELSE_TEXT } from "./choice-text.ts";
 import { PolicyForm } from "./policy-form.tsx";
-import { targetOf, ValueChoices } from "../watch/value-choices.tsx";
+import { ValueChoices } from "../watch/value-choices.tsx";
 
 interface Answer {
   readonly text: string;
@@ -24,7 +25,7 @@ interface Answer {
 /** The answers to a question that no step can state, such as which of the user's columns holds a status. */
 export function QuestionChoices({ question }: { readonly question: OpenQuestion }): ReactElement {
   const { sheet } = useWhiteboard();
-  const target = targetOf(question);
+  const target = setupTargetOf(question);
   if (target) return <ValueChoices target={target} choices={question.choices} />;
   if (question.rule === "ask-policy" && question.params.topic === "strain")
     return (

@@ -1,10 +1,16 @@
 import type { ReactElement } from "react";
-import { adviceOf, lineAt, messageOf, type OpenItem } from "../../../../graders/designs/index.ts";
+import {
+  adviceOf,
+  lineAt,
+  messageOf,
+  type OpenItem,
+  setupTargetOf,
+} from "../../../../graders/designs/index.ts";
 import { Button } from "../../../ui/parts/button.tsx";
 import { withCode } from "../findings/findings.tsx";
 import { useWhiteboard } from "../state/whiteboard.ts";
 import type { StepEditing } from "./use-step-editing.ts";
-import { targetOf, ValueChoices } from "../watch/value-choices.tsx";
+import { ValueChoices } from "../watch/value-choices.tsx";
 import { WrittenPart } from "./written-part.tsx";
 
 interface Props {
@@ -41,7 +47,7 @@ export function OpenPoints({ points, steps }: Props): ReactElement {
 
 function Answer({ item, steps }: { item: OpenItem; steps: StepEditing }): ReactElement {
   const { says, line } = item;
-  const target = targetOf(says);
+  const target = setupTargetOf(says);
   const choices = item.kind === "choose" ? item.question.choices : [];
   if (target || choices.length > 0) return <ValueChoices target={target} choices={choices} />;
   const isCondition = says.rule === "state-the-condition" || says.rule === "result-not-used";

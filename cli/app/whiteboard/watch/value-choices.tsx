@@ -1,7 +1,6 @@
 import { type ReactElement, useState } from "react";
 import {
   type Choice,
-  type Diagnostic,
   readSheet,
   setupEdits,
   withEdits,
@@ -17,12 +16,6 @@ interface Props {
   readonly target: Target | undefined;
   readonly choices: readonly Choice[];
   readonly onDone?: () => void;
-}
-
-/** The column or the name whose value a question asks for. Undefined for any other question. */
-export function targetOf({ rule, params }: Diagnostic): Target | undefined {
-  if (rule === "ask-start-value") return { table: params.table, column: params.column };
-  return rule === "ask-name" ? { name: params.name } : undefined;
 }
 
 /** The answers to an open point, such as a starting value. One click writes an answer into the worksheet. */

@@ -1,5 +1,7 @@
 import { type Diagram, readBoard } from "../../../../graders/designs/index.ts";
 import {
+  askedSetup,
+  asksForStatement,
   interviewerOf,
   numberedSteps,
   type OpenEntry,
@@ -35,7 +37,7 @@ export function challengeParagraphs(session: Session, sheet: SheetView, width: n
   const { diagram, step } = stepInQuestion(open);
   const lines = run && ("order" in run ? runLines(run, width) : replayTable(run, width));
   const paragraphs = lines === undefined ? [] : [`\n${lines.join("\n")}`];
-  if (diagram !== undefined && open.entry?.state !== "passed")
+  if (diagram !== undefined && open.entry?.state !== "passed" && askedSetup(open) === undefined)
     paragraphs.push(`\n${stepsText(open.design, diagram, step?.line)}\n`);
   return paragraphs;
 }
@@ -54,6 +56,9 @@ export function changeDirections(open: OpenEntry): string {
     return "Type a table, like notes(id pk, body), or an operation, like POST /notes {body} -> 201 {id}.";
   if (item.kind === "partitionKey" || item.says.rule === "ask-partition-keys")
     return `Type a line like "${item.place.box ?? "DB"}: partition key noteId".`;
+  if (askedSetup(open) !== undefined) return "Type its value, with a text in single quotes.";
+  if (asksForStatement(item))
+    return `Type it on one line: SQL, a Redis command, or words like "update notes set body to :body where id = :noteId". It replaces the marked step. ${more}`;
   const { diagram, step } = stepInQuestion(open);
   if (item.says.rule === "gateway-reaches-store")
     return `If it does, type "box ${step?.from}: service". ${more}`;

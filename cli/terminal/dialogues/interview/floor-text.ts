@@ -42,12 +42,12 @@ export function floorParagraphs(session: Session, sheet: SheetView, page: Page):
   const { ready, canPass, canUndo } = floor;
   const undoing = canUndo ? [quiet("Type undo to take that back.")] : [];
   const passing = canPass ? "Type hint for a nudge, or pass to skip the question." : undefined;
+  const picking = session.isAskingSetup
+    ? "Type the number of your answer, or another value, with a text in single quotes."
+    : "Type only the number of your answer.";
   const directions = [
-    offered.length > 0 && floor.steps.length === 0
-      ? "Type only the number of your answer."
-      : taskOf(session, floor, sheet),
-    ready?.typed,
-    passing,
+    offered.length > 0 && floor.steps.length === 0 ? picking : taskOf(session, floor, sheet),
+    ...(session.isAskingSetup ? [] : [ready?.typed, passing]),
   ]
     .filter(Boolean)
     .join(" ");

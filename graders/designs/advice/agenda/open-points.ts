@@ -1,3 +1,5 @@
+import type { SetupTarget } from "../../judge/scenarios/setup-edits.ts";
+import type { Diagnostic } from "../../text/diagnostic.ts";
 import type { OpenItem } from "./open-items.ts";
 
 const RUN_CHECK = "run.";
@@ -10,4 +12,10 @@ export function testedChallenge(check: string): string | undefined {
 /** Whether an item asks for something that kata needs to run a challenge's scenarios, such as a starting value. */
 export function isOpenPoint({ findings }: OpenItem): boolean {
   return findings.some((it) => it.isQuestion === true && testedChallenge(it.check) !== undefined);
+}
+
+/** The name or the column of a starting row that a question asks for. Undefined for any other question. */
+export function setupTargetOf({ rule, params }: Diagnostic): SetupTarget | undefined {
+  if (rule === "ask-start-value") return { table: params.table, column: params.column };
+  return rule === "ask-name" ? { name: params.name } : undefined;
 }

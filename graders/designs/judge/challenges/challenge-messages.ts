@@ -7,6 +7,9 @@ export const CHALLENGES = {
   "challenge-left-out": (p: { labels: readonly string[] }): Message => ({
     what: `kata found no complete drawing of ${quoted(p.labels)}.`,
   }),
+  "challenge-not-asked": (): Message => ({
+    what: "kata lacked the statements or values to run this test, and did not ask for them. That costs no points.",
+  }),
   "challenge-waits-for-requests": (): Message => ({
     what: "kata runs this once your requests work.",
   }),

@@ -10,6 +10,7 @@ import type { ChallengeNotes } from "../../syntax/challenge-notes.ts";
 import type { Challenge } from "../../problem/challenge.ts";
 import { challengesOf } from "../../problem/default-challenges.ts";
 import { type Diagnostic, diagnosticOf } from "../../text/diagnostic.ts";
+import { challengeRunsOf } from "../scenarios/scenario-checks.ts";
 import { distinctReasons } from "./distinct-reasons.ts";
 import { assumedFor } from "./assumed-for.ts";
 import { assignFinding } from "./assign-finding.ts";
@@ -105,9 +106,13 @@ function whyNotRun(challenge: Challenge, evidence: Evidence): Diagnostic | undef
   );
   const labels = leftOut.map((id) => task.requests[id]?.label ?? id);
   if (labels.length > 0) return { rule: "challenge-left-out", params: { labels } };
-  const hasNotRun =
-    challenge.scenarios !== undefined && checks.every(({ id }) => id !== `run.${challenge.id}`);
-  if (!isComputed || hasNotRun) return { rule: "challenge-waits-for-requests" };
+  if (!isComputed) return { rule: "challenge-waits-for-requests" };
+  if (challenge.scenarios !== undefined && checks.every(({ id }) => id !== `run.${challenge.id}`)) {
+    const isOpen = challengeRunsOf(calculation.blueprint).some(
+      ({ result }) => result.challenge === challenge.id && result.state === "open",
+    );
+    return { rule: isOpen ? "challenge-not-asked" : "challenge-waits-for-requests" };
+  }
   if (waitsForAnswer(challenge, checks)) return { rule: "challenge-waits-for-answer" };
   const isOverloaded = checks.some(({ id, faults }) => id === "peak" && faults.length > 0);
   if (isOverloaded && coversAny(challenge, checks, "isOnTopOfPeak"))

@@ -28,6 +28,7 @@ interface Request {
   readonly threshold: number;
   readonly rulings: readonly Ruling[];
   readonly skipsIncidents?: boolean | undefined;
+  readonly unasked?: readonly string[] | undefined;
 }
 
 /** Grades a worksheet's design, and adds up all parts. A pass needs every required check, and half the points of each other part. */
@@ -37,8 +38,8 @@ export function gradeDesign(
   alone: ReadParts,
   request: Request,
 ): Judgment {
-  const { threshold, rulings, skipsIncidents } = request;
-  const design = judgeDesign(subject, sheet, { skipsIncidents });
+  const { threshold, rulings, ...options } = request;
+  const design = judgeDesign(subject, sheet, options);
   const { blueprint } = calculateSheet(subject, sheet);
   const tables = withAcceptedKeys(alone.dataModel, design, blueprint);
   const read = { ...alone, dataModel: withLookups(tables, design, blueprint) };
@@ -89,7 +90,7 @@ export function gradeDesign(
       api: withClaims("api"),
     };
     const isClaimed = scores.dataModel.points > parts.dataModel.points;
-    const ruled = judgeDesign(subject, sheet, { overruled: new Map(overruled), skipsIncidents });
+    const ruled = judgeDesign(subject, sheet, { ...options, overruled: new Map(overruled) });
     return {
       ...markOf(
         required,

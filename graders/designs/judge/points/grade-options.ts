@@ -9,6 +9,8 @@ export interface GradeOptions {
   readonly rulings?: readonly Ruling[];
   /** Skips the slow incident simulations, and lists them as not checked. For grading after every edit. */
   readonly skipsIncidents?: boolean;
+  /** The IDs of the challenges that nobody has asked about in a mock interview. An open run of theirs costs nothing. */
+  readonly unasked?: readonly string[];
   /** Whether the report may show expected answers. */
   readonly reveal?: boolean;
   /** Whether a kata can be started. Only such katas are recommended. By default, none can. */

@@ -20,11 +20,15 @@ export function challengeRunsOf(blueprint: Blueprint): ChallengeRun[] {
   return runs;
 }
 
-/** Adds a check for each challenge that has scenarios, and drops what the general race rule says in its place. */
+/**
+ * Adds a check for each challenge that has scenarios, and drops what the general race rule says in its place.
+ * @param unasked the IDs of the challenges that get no check while their run is open
+ */
 export function withScenarioChecks(
   calculation: Calculation,
   parts: DesignParts,
   checks: readonly Check[],
+  unasked: readonly string[],
 ): Check[] {
   const { blueprint } = calculation;
   const results = challengeRunsOf(blueprint).map(({ result }) => result);
@@ -34,7 +38,8 @@ export function withScenarioChecks(
       ? { ...check, faults: check.faults.filter((it) => !isReplaced(calculation, it, results)) }
       : check,
   );
-  const own = SCENARIOS_RULE.check(results, (point) => choicesFor(blueprint, parts, point));
+  const counted = results.filter((it) => it.state !== "open" || !unasked.includes(it.challenge));
+  const own = SCENARIOS_RULE.check(counted, (point) => choicesFor(blueprint, parts, point));
   return [...own, ...general];
 }
 

@@ -31,6 +31,8 @@ export interface JudgeOptions {
   readonly overruled?: Overruled;
   /** Skips the incident simulations, and lists them as not checked. For grading after every edit. */
   readonly skipsIncidents?: boolean | undefined;
+  /** The IDs of the challenges whose runs are left out if they are open. Such a challenge is not checked. */
+  readonly unasked?: readonly string[] | undefined;
   /** Keeps a failure even if it depends on a guess about what a name or a provider call refers to. */
   readonly trustsGuesses?: boolean;
 }
@@ -39,7 +41,12 @@ export interface JudgeOptions {
 export function judgeReading(
   subject: Subject,
   sheet: Worksheet,
-  { overruled = new Map(), skipsIncidents = false, trustsGuesses = false }: JudgeOptions = {},
+  {
+    overruled = new Map(),
+    skipsIncidents = false,
+    unasked = [],
+    trustsGuesses = false,
+  }: JudgeOptions = {},
 ): DesignVerdict {
   const assumed = assumeReading(subject, sheet);
   const { run } = assumed;
@@ -60,11 +67,12 @@ export function judgeReading(
       calculation,
       parts,
       ofRules.map((it) => withAttacks(assumed, it)),
+      unasked,
     ),
   ].map(finishCheck);
   // `trustsGuesses` keeps a regrade from recursing.
   const regrade = (other: Worksheet): DesignVerdict =>
-    judgeReading(subject, other, { overruled, skipsIncidents, trustsGuesses: true });
+    judgeReading(subject, other, { overruled, skipsIncidents, unasked, trustsGuesses: true });
   const settled = trustsGuesses
     ? found
     : askAboutGuesses(blueprint, sheet, { isComputed, checks: found }, regrade);

@@ -5,9 +5,9 @@ const BREAK_MS = 15 * 60_000;
 
 /** Session time in milliseconds of a mock interview that an assistant leads. */
 export function assistedTime(session: Session, epochMs: number): number {
-  const { at, events, isPaused, isDone } = session;
+  const { at, events, isClockStopped, isDone } = session;
   const silenceMs = epochMs - (events.at(-1)?.epochMs ?? epochMs);
-  return isPaused || isDone || awaitsModel(session) || silenceMs > BREAK_MS
+  return isClockStopped || isDone || awaitsModel(session) || silenceMs > BREAK_MS
     ? at
     : at + Math.max(0, silenceMs);
 }

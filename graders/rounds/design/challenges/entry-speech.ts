@@ -14,6 +14,7 @@ import type { Session } from "../session.ts";
 import { type Blocker, blockerOf } from "./blocker.ts";
 import { questionIn } from "./item-options.ts";
 import { definitionOf } from "./open-entry.ts";
+import { asksForStatement, statementQuestion } from "./statement-question.ts";
 
 /** What the interviewer says about an item: what breaks or is unknown, but never the fix. */
 export function itemSpeech({ blueprint, subject }: OwnDesign, item: OpenItem): string {
@@ -31,6 +32,7 @@ export function itemSpeech({ blueprint, subject }: OwnDesign, item: OpenItem): s
   const isKeyMissing = item.kind === "partitionKey" && item.says.rule !== "shard-key-unknown";
   if (isKeyMissing || item.says.rule === "ask-partition-keys")
     return `What is the partition key of ${box ?? "each store"}?`;
+  if (asksForStatement(item)) return statementQuestion(blueprint, item.line);
   switch (item.kind) {
     case "failure":
       return `${broken} What would you change?`;
@@ -47,6 +49,7 @@ export function itemSpeech({ blueprint, subject }: OwnDesign, item: OpenItem): s
     case "choose": {
       const { assumes } = item.question;
       if (item.answerBy === "newStep") return `${broken ?? ask} Which step handles that?`;
+      if (item.says.rule === "ask-start-value") return ask;
       const route = blueprint.routes.find(({ steps }) =>
         steps.some(({ line }) => line === item.line),
       );

@@ -7,6 +7,7 @@ import { changeStep } from "../../../editor/edit/edit-steps.ts";
 import { diagramNow, readBoard, type BoardStep } from "../../../designs/syntax/board/read-board.ts";
 import { slotFence } from "../../../designs/syntax/board/slot-fence.ts";
 import { printPolicy } from "../../../designs/problem/policy-attributes.ts";
+import { carryEdit } from "./carry-edit.ts";
 
 /* These functions copy newly stated details from an edit into the first design. Changed values are not copied. */
 
@@ -75,6 +76,21 @@ export function withFirstSettings(own: string, { before, after }: Edit): string 
       sheet = setFenceBody(sheet, fence, now.trim());
   }
   return sheet;
+}
+
+/**
+ * Copies an edit of only the starting rows, even of a value, since they describe the test and not the design.
+ * Undefined for any other edit, or if the steps are no longer those of the first design.
+ */
+export function withCorrectedStart(own: string, before: string, after: string): string | undefined {
+  const withoutStart = (text: string): string => text.replaceAll(/^(?:start:.*)?\r?\n/gim, "");
+  const stepsIn = (text: string): string =>
+    readBoard(text)
+      .diagrams.flatMap(({ steps }) => steps.map((it) => it.text))
+      .join("\n");
+  return withoutStart(before) === withoutStart(after) && stepsIn(own) === stepsIn(before)
+    ? carryEdit(own, before, after)
+    : undefined;
 }
 
 /** Finds `step` in another version of its diagram. Undefined if the number of equivalent steps differs. */

@@ -1,3 +1,5 @@
+import type { OpenItem } from "../../../designs/advice/agenda/open-items.ts";
+import { isOpenPoint } from "../../../designs/advice/agenda/open-points.ts";
 import { diagnosticKey } from "../../../designs/text/diagnostic.ts";
 import { openEntry } from "../challenges/open-entry.ts";
 import { changedPassage } from "../changed-passage.ts";
@@ -8,7 +10,12 @@ import type { UntimedEvent } from "../session-event.ts";
 import type { Session } from "../session.ts";
 import { type SheetView, viewSheet } from "../sheet-view.ts";
 import { carryEdit } from "./carry-edit.ts";
-import { withFirstAttributes, withFirstSettings, withFirstSizes } from "./first-details.ts";
+import {
+  withCorrectedStart,
+  withFirstAttributes,
+  withFirstSettings,
+  withFirstSizes,
+} from "./first-details.ts";
 import { firstSheet } from "./first-sheet.ts";
 
 /**
@@ -31,7 +38,9 @@ export function watchSheet(session: Session, sheet: SheetView): UntimedEvent[] {
     posedChallenges(session).some((it) => it.id === entry?.id && it.wasHelped);
   if (!isHelped && entry?.challenge?.withHelp === true)
     return [...events, { kind: "hint", text: "The change that kata suggested counts as help." }];
-  const answered = isHelped ? own : withFirstAnswer(session, own, seen, text);
+  const answered =
+    withCorrectedStart(own, seen, text) ??
+    (isHelped ? own : withFirstAnswer(session, own, seen, text));
   const detailed = withFirstDetails(session, answered, seen, text, isHelped);
   return detailed === own
     ? events
@@ -45,22 +54,29 @@ export function keepFirstDesign(session: Session, { text }: SheetView): UntimedE
   ];
 }
 
-/** Copies an edit into the first design if it answers a question of the open entry and fixes no known failure. */
+/**
+ * Copies an edit into the first design if it fixes no known failure, and either answers a question of the open entry
+ * or gives any challenge's run something that it lacked.
+ */
 function withFirstAnswer(session: Session, own: string, before: string, after: string): string {
   const { entry: id, topic, key = "" } = session.open?.probe ?? {};
-  if (id === undefined || topic === "talk" || key.startsWith("twist")) return own;
+  if (key.startsWith("twist") || (id === undefined && session.twist !== undefined)) return own;
   const [first, old, now] = [
     standingOf(session, own),
     standingOf(session, before),
     standingOf(session, after),
   ];
-  if (first.isPassed || now.knownFailures < old.knownFailures) return own;
+  if (now.knownFailures < old.knownFailures) return own;
+  const isAsking = id !== undefined && topic !== "talk" && !first.isPassed;
+  const isStating =
+    now.isComputed &&
+    old.openPoints.some((it) => first.openPoints.includes(it) && !now.openPoints.includes(it));
   // A new step or a text part takes several edits, so count each one, not only the edit that ends the question.
   const isDrawing = !first.isFailing && !old.isFailing && !old.takesOneEdit;
   const isAnswer =
     isDrawing ||
     (first.questions.length > 0 && old.questions.some((it) => !now.questions.includes(it)));
-  if (!isAnswer) return own;
+  if (!isStating && !(isAsking && isAnswer)) return own;
   const answered = carryEdit(own, before, after);
   const result = standingOf(session, answered);
   if (first.isFailing && result.isPassed) return own;
@@ -146,8 +162,14 @@ interface Standing {
   readonly takesOneEdit: boolean;
   /** A key for each open question, including the number of steps that it is about. */
   readonly questions: readonly string[];
+  /** The same keys for what the runs of all challenges lack. */
+  readonly openPoints: readonly string[];
   /** The number of failures across all entries posed so far. */
   readonly knownFailures: number;
+}
+
+function questionKey({ says, findings }: OpenItem): string {
+  return `${diagnosticKey(says)} ${findings.length}`;
 }
 
 function standingOf(session: Session, text: string): Standing {
@@ -159,9 +181,8 @@ function standingOf(session: Session, text: string): Standing {
     isPassed: challenge?.state === "passed",
     isFailing: items[0]?.kind === "failure",
     takesOneEdit: items[0]?.kind === "choose" && items[0].answerBy === "phrase",
-    questions: items
-      .filter(({ kind }) => kind !== "failure")
-      .map(({ says, findings }) => `${diagnosticKey(says)} ${findings.length}`),
+    questions: items.filter(({ kind }) => kind !== "failure").map(questionKey),
+    openPoints: agenda.flatMap((it) => it.items.filter(isOpenPoint).map(questionKey)),
     knownFailures: posed
       .filter((it) => it.items[0]?.kind === "failure")
       .flatMap((it) => it.items)

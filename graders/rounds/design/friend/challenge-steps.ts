@@ -1,6 +1,11 @@
 import { challengesOf } from "../../../designs/problem/default-challenges.ts";
 import type { System } from "../../../designs/problem/system.ts";
+import { inputsText } from "../challenges/statement-question.ts";
+import { sentences } from "../probes/spoken-words.ts";
 import type { GuideStep } from "./guide-step.ts";
+
+const SKIP_SETUP =
+  "Spend no time on what a name means or how a row starts. They can complete the test afterward, and an open test costs them no points.";
 
 /** The deep dive: one step for each of the task's challenges, in order. */
 export function challengeSteps({ design }: System): GuideStep[] {
@@ -9,7 +14,12 @@ export function challengeSteps({ design }: System): GuideStep[] {
     id: `challenge.${challenge.id}`,
     entry: challenge.id,
     section: "deepDive",
-    say: `${challenge.title}. How does your design handle that?`,
+    say: sentences(
+      `${challenge.title}. How does your design handle that?`,
+      challenge.scenarios && "Write the statement that decides it on your board.",
+      challenge.scenarios && inputsText(design, challenge.requests.at(-1)),
+    ),
+    ...(challenge.scenarios && { advice: SKIP_SETUP }),
     listenFor: [
       `a technique that works, such as ${challenge.techniques.join(", ")}`,
       `a trade-off, such as “${challenge.tradeOff.replace(/\.$/, "")}”`,

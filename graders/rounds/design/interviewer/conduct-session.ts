@@ -1,3 +1,4 @@
+import { setupClockEvents } from "../challenges/setup-question.ts";
 import { snapshotsBefore } from "../first-design/keep-sheet.ts";
 import type { Due, UntimedEvent, SessionEvent } from "../session-event.ts";
 import type { Session } from "../session.ts";
@@ -34,8 +35,8 @@ const MAX_WAIT_MS = 60_000;
 const LOOK_EVERY_MS = 2000;
 
 /**
- * Runs a session until it is done or the input ends. Session time stops during a pause, and does
- * not go backward when the clock does.
+ * Runs a session until it is done or the input ends. Session time stops during a pause and during a question
+ * about a name or a starting row, and does not go backward when the clock does.
  */
 export async function conductSession(session: Session, ports: SessionPorts): Promise<void> {
   const interviewer = interviewerOf(session);
@@ -44,7 +45,7 @@ export async function conductSession(session: Session, ports: SessionPorts): Pro
   let lastNow = ports.now();
   const advance = (): number => {
     const now = ports.now();
-    if (!session.isPaused) elapsedMs += Math.max(0, now - lastNow);
+    if (!session.isClockStopped) elapsedMs += Math.max(0, now - lastNow);
     lastNow = now;
     return elapsedMs;
   };
@@ -62,7 +63,8 @@ export async function conductSession(session: Session, ports: SessionPorts): Pro
   const catchUp = (): Due | undefined => {
     for (const event of interviewer.notice(session, ports.sheet())) emit(event, elapsedMs);
     for (;;) {
-      if (session.isPaused || session.isDone) return undefined;
+      for (const event of setupClockEvents(session, ports.sheet())) emit(event, elapsedMs);
+      if (session.isClockStopped || session.isDone) return undefined;
       const due = earliest(interviewer.upcoming(session, ports.sheet(), elapsedMs));
       if (due === undefined || due.at > elapsedMs) return due;
       for (const event of due.events) emit(event, Math.max(session.at, due.at));

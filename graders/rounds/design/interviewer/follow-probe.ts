@@ -29,7 +29,8 @@ const NOT_JUDGED = "I cannot judge what you said: compare it with our answer in 
 
 /** What happens next to the open question if the candidate says nothing. */
 export function dueForProbe(session: Session, open: OpenProbe, sheet: SheetView, now: number): Due {
-  const { probe, activeAt, isPredicting, isAnswered } = open;
+  const { probe, isPredicting, isAnswered } = open;
+  const activeAt = Math.max(open.activeAt, sheet.editedAtMs ?? 0);
   // Don't close a challenge automatically, so that the candidate can watch the replay of their fix.
   const settled = probe.entry === undefined ? settle(session, open, sheet) : undefined;
   if (settled !== undefined) return { at: now, events: [settled] };

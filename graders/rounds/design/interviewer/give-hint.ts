@@ -5,6 +5,10 @@ import { adviceOn } from "../probes/advice.ts";
 import type { Session } from "../session.ts";
 import type { SheetView } from "../sheet-view.ts";
 
+/** The reply to a request for a hint about a name or a starting row. It does not count as help. */
+export const NO_SETUP_HINT =
+  "This is no test, so it needs no hint. Give the value that you had in mind when you wrote your statements.";
+
 /** A hint at the current question, or else at the section. */
 export function hintFor(session: Session, sheet: SheetView): string {
   const { system, section, hints, open, followUp } = session;

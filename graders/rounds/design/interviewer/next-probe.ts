@@ -1,3 +1,4 @@
+import { isOpenPoint } from "../../../designs/advice/agenda/open-points.ts";
 import { formatQuantity } from "../../../designs/quantity/format-quantity.ts";
 import type { WorksheetReport } from "../../../designs/judge/points/worksheet-report.ts";
 import type { Overrides } from "../../../designs/problem/assumption-values.ts";
@@ -61,12 +62,15 @@ export function nextEstimate(session: Session, sheet: SheetView): UntimedEvent[]
   return id === undefined ? [] : [{ kind: "probe", probe: estimateProbe(session, id) }];
 }
 
-/** The question for the next open entry, if the design has no failures and only open questions keep it from passing. */
+/**
+ * The question for the next open entry, if the design has no failures and only open questions keep it from passing.
+ * An open run does not count, since it costs nothing until somebody asks about it.
+ */
 export function unaskedSilence(session: Session, sheet: SheetView): Probe | undefined {
   const design = ownDesign(session, sheet);
   if (design === undefined || design.report.reached || !design.report.diagram.isDrawn)
     return undefined;
-  const agenda = design.agenda.filter(({ items }) => items.length > 0);
+  const agenda = design.agenda.filter(({ items }) => !items.every(isOpenPoint));
   return agenda.some(({ state }) => state === "failed")
     ? undefined
     : nextEntryProbe(session, { ...design, agenda });

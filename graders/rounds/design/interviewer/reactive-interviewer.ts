@@ -15,7 +15,7 @@ import { awaitedAnswer } from "./awaited-answer.ts";
 import { evenlySpaced, interviewEnd, sectionEnd } from "./clock.ts";
 import type { Command } from "./command.ts";
 import { dueForProbe, lookAgain, moveOn } from "./follow-probe.ts";
-import { hintFor } from "./give-hint.ts";
+import { hintFor, NO_SETUP_HINT } from "./give-hint.ts";
 import { hearField } from "./hear-field.ts";
 import { hearChange, hearNotation, hearNote, noteOf, remark } from "./hear-note.ts";
 import { hearPick } from "./hear-pick.ts";
@@ -153,6 +153,7 @@ function passFollowUp(session: Session, sheet: SheetView): UntimedEvent[] {
 }
 
 function giveHint(session: Session, sheet: SheetView): UntimedEvent {
+  if (session.isAskingSetup) return remark(NO_SETUP_HINT);
   const awaited = awaitedAnswer(session);
   const figures = awaited.kind === "estimate" && inputsOf(session.system, awaited.id);
   return { kind: "hint", text: hintFor(session, sheet), ...(figures && { figures }) };

@@ -16,7 +16,9 @@ export function readAnswer(text: string, session: Session, sheet: SheetView): Co
   if (box !== undefined) return box;
   const options = offeredOptions(session, sheet);
   const index = options.length === 0 ? undefined : pickedOption(text, options);
-  if (index !== undefined) return { kind: "pick", index };
+  // A number that no option has can be a starting value, such as 0.
+  const isValue = session.isAskingSetup && options[index ?? -1] === undefined;
+  if (index !== undefined && !isValue) return { kind: "pick", index };
   if (awaited.kind === "estimate" && readField(awaited, text).isRead)
     return { kind: "field", text };
   if (isNotation(text, session, sheet)) return { kind: "notation", text };

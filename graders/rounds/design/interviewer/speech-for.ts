@@ -83,6 +83,12 @@ export function speechFor(session: Session, event: SessionEvent): Speech[] {
       return [{ tone: "quiet", label: "", text: "Paused.", typed: "Type pause again to resume." }];
     case "continued":
       return quiet("Resumed.");
+    case "setup-question":
+      return quiet(
+        event.isOpen
+          ? "The clock has stopped. Only kata needs names and starting rows, so they take none of your time."
+          : "The clock runs again.",
+      );
     case "note":
       if (event.tag !== undefined) return quiet(`noted under ${event.tag}`);
       return noteReceipt === undefined ? [] : quiet(noteReceipt);

@@ -17,6 +17,7 @@ import { type OwnDesign, ownDesign } from "../own-design.ts";
 import { sentences } from "../probes/spoken-words.ts";
 import type { Session } from "../session.ts";
 import type { SheetView } from "../sheet-view.ts";
+import { readSetupAnswer } from "./read-setup-answer.ts";
 import { type DesignChange, readStepChange } from "./read-step-change.ts";
 
 const CELL_FORMS = [
@@ -39,7 +40,8 @@ export function readChange(
 ): DesignChange | undefined {
   const design =
     session.isReactive && session.isScopeAgreed ? ownDesign(session, sheet) : undefined;
-  if (design === undefined || line.endsWith("?")) return undefined;
+  // A line that ends in "?" is a question, unless that is a placeholder, as in `WHERE id = ?`.
+  if (design === undefined || /(?<![=<>] ?)\?$/.test(line)) return undefined;
   const open = (session.open?.isPredicting === false && openEntry(session, sheet)) || {
     design,
     entry: undefined,
@@ -57,6 +59,7 @@ export function readChange(
     };
   const asListed = listed.text === sheet.text ? open : (openEntry(session, listed) ?? open);
   return (
+    readSetupAnswer(open, line) ??
     readBoxChange(design.text, head || item?.place.box, withUnit(rest, item)) ??
     readStepChange(open, line, stepInQuestion(asListed).diagram?.id)
   );

@@ -12,6 +12,7 @@ import { type LinePlace, lineText } from "../../../editor/line/step-line.ts";
 import { swapSteps } from "../../../editor/trace/move-step.ts";
 import { meaningfulWords } from "../../../designs/text/filler-words.ts";
 import { type OpenEntry, stepInQuestion } from "../challenges/open-entry.ts";
+import { asksForStatement } from "../challenges/statement-question.ts";
 import type { OwnDesign } from "../own-design.ts";
 import { sentences } from "../probes/spoken-words.ts";
 import { clauseNames, namedClauseOptions } from "./clause-menu.ts";
@@ -26,6 +27,8 @@ export interface DesignChange {
 /** `3: with a lock`, `after 3: read seats`, `remove 3` and `move 3 to 2`. */
 const NUMBERED = /^(?:(after|before) )?(?:step )?(\d+): *(.+)/i;
 const REARRANGING = /^(?:remove (\d+)|move (\d+) to (\d+))$/i;
+/** The start of a statement. If one is asked for, kata says why it cannot read such a line, rather than keep it as a note. */
+const STATEMENT = /^(?:update|insert|delete|select|set|write|read) /i;
 /** Matches a ratio such as `100:1 reads to writes`, which is not a step number. */
 const RATIO = /^\d+:\d/;
 
@@ -63,7 +66,9 @@ export function readStepChange(
       );
     const askedLine = named === undefined ? stepInQuestion(open).step?.line : undefined;
     const asked = diagram.steps.find((it) => it.line === askedLine);
-    return asked && barePhrase(typed, placeAt(asked));
+    if (asked === undefined) return undefined;
+    const isStatement = asksForStatement(item) && STATEMENT.test(typed);
+    return isStatement ? applied(typed, placeAt(asked)) : barePhrase(typed, placeAt(asked));
   }
   const step = diagram.steps[index];
   if (step === undefined) return { reading: `There is no step ${index + 1}.` };

@@ -10,6 +10,7 @@ export const RESULT_STATES = {
   "on-your-word": { label: "On your word", tone: "warn" },
   failed: { label: "Failed", tone: "bad" },
   "never-asked": { label: "Never asked", tone: undefined },
+  "not-tested": { label: "Not tested", tone: undefined },
   "left-out": { label: "Optional, left out", tone: undefined },
   "not-checked": { label: "Not checked", tone: undefined },
 } as const;

@@ -1,9 +1,11 @@
 import { PASS_MARK_PERCENT } from "../../../designs/judge/points/pass-mark.ts";
 import type { WorksheetReport } from "../../../designs/judge/points/worksheet-report.ts";
+import { challengesOf } from "../../../designs/problem/default-challenges.ts";
 import type { System } from "../../../designs/problem/system.ts";
 import { firstSheet } from "../first-design/first-sheet.ts";
-import { completeSheet, gradeNow, gradeSheet } from "../grade-round.ts";
+import { completeSheet, gradeSheet } from "../grade-round.ts";
 import type { Session } from "../session.ts";
+import { exchangesOf } from "./exchanges.ts";
 
 export interface RoundScore {
   readonly system: System;
@@ -19,15 +21,17 @@ export interface RoundScore {
 }
 
 export function scoreRound(session: Session, sheet: string): RoundScore {
-  const final = gradeNow(session, sheet);
-  const atTwist = session.snapshots.get("twist");
-  const before = atTwist === undefined ? final : gradeSheet(session, atTwist);
-  const best = before.total.points > final.total.points ? before : final;
   const sheets = {
     first: session.isReactive ? firstSheet(session, sheet) : undefined,
     final: completeSheet(session, sheet),
   };
-  const first = sheets.first === undefined ? undefined : gradeSheet(session, sheets.first);
+  const unasked = unaskedChallenges(session);
+  const final = gradeSheet(session, sheets.final, session.change?.set, unasked);
+  const atTwist = session.snapshots.get("twist");
+  const before = atTwist === undefined ? final : gradeSheet(session, atTwist, {}, unasked);
+  const best = before.total.points > final.total.points ? before : final;
+  const first =
+    sheets.first === undefined ? undefined : gradeSheet(session, sheets.first, {}, unasked);
   return {
     system: session.system,
     points: pointsOf(best),
@@ -36,6 +40,14 @@ export function scoreRound(session: Session, sheet: string): RoundScore {
     best,
     sheets,
   };
+}
+
+/** The IDs of the challenges in which kata has asked for no detail and no fix. With a person as the interviewer, all. */
+function unaskedChallenges(session: Session): string[] {
+  const asked = exchangesOf(session).exchanges.flatMap(({ probe }) =>
+    probe?.topic === "talk" ? [] : probe?.entry,
+  );
+  return challengesOf(session.system.design).flatMap(({ id }) => (asked.includes(id) ? [] : id));
 }
 
 /** Whether an interview ended in the first third of its time, without a pass. */
