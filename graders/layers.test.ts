@@ -99,7 +99,7 @@ const MAY_IMPORT = {
     "cli/app/whiteboard/* cli/ui/worksheet/* graders/* vitest fast-check react @testing-library/react",
   "cli/app/pages/(walk-through/(answer-pages|level/level-page)|search/search-page|model/model-page).test.ts":
     "cli/* graders/* vitest @testing-library/react",
-  "cli/app/(controls/confirm-button|model/(opinion/opinion|say-it/say-it)|whiteboard/review/answers|shell/deferred-router|pages/katas/use-attempt|pages/today/plan-form|pages/designs/(answer-link|use-logged-round|compare/compare-page|board-page|unseen-gate)).test.ts":
+  "cli/app/(controls/confirm-button|model/(opinion/opinion|say-it/say-it)|whiteboard/(review/answers|editor/statement-slots)|shell/deferred-router|pages/katas/use-attempt|pages/today/plan-form|pages/designs/(answer-link|use-logged-round|compare/compare-page|board-page|unseen-gate)).test.ts":
     "cli/* graders/* vitest react wouter @testing-library/react @tanstack/react-query",
   "cli/app/pages/katas/editor/(editing|file-binding).test.ts": "cli/app/* vitest @codemirror/*",
   "cli/*.test.ts": `cli/* graders/* node:* vitest fast-check react react-dom/server type:playwright-core @modelcontextprotocol/server/stdio

@@ -5,6 +5,7 @@ import type { Check } from "../../rules/check.ts";
 import { isProven, restsOnName } from "../../rules/conditions/matching-names.ts";
 import type { Guarantee } from "../../problem/guarantee.ts";
 import { type Diagnostic, diagnosticOf } from "../../text/diagnostic.ts";
+import { challengeRunsOf } from "../scenarios/scenario-checks.ts";
 import { distinctReasons } from "../challenges/distinct-reasons.ts";
 
 /** The parts of a verdict that determine what has been checked. */
@@ -42,11 +43,12 @@ export function notCheckedIn(blueprint: Blueprint, extent: Extent): Diagnostic[]
   return distinctReasons(items);
 }
 
-/** The conditions that steps state in their own words. */
-function uncheckedConditions({ steps }: Blueprint): Diagnostic[] {
+/** The conditions that steps state in their own words, unless a run executes them. */
+function uncheckedConditions(blueprint: Blueprint): Diagnostic[] {
+  const executed = challengeRunsOf(blueprint).flatMap(({ result }) => result.statedLines);
   const items: Diagnostic[] = [];
-  for (const { line, attributes, statement } of steps) {
-    if (attributes.if === undefined) continue;
+  for (const { line, attributes, statement } of blueprint.steps) {
+    if (attributes.if === undefined || executed.includes(line)) continue;
     const access = statement?.kind === "access" ? statement : undefined;
     const hasOwn = access !== undefined && rowTestsOf(access).others.length > 0;
     const written = hasOwn ? (access.onConflict?.condition ?? access.condition)?.text : undefined;

@@ -15,7 +15,7 @@ const MESSAGES = {
       hint: "Find the first wrong step of the run, and compare its condition with the row that it met.",
       lesson: "races",
     }),
-    headline: (p) => [p.got, p.story],
+    headline: (p) => [p.got, `Expected: ${p.expected}.`],
     examples: [
       {
         story: "Ana and Ben ask for seat 14C, one second apart.",
