@@ -26,7 +26,7 @@ export interface Run {
 /** Identifies an interleaving, so that it can be run again after the design has changed. */
 export interface RunOrder {
   readonly scenario: string;
-  /** The thread that moves at each turn. A negative number `-1 - n` is a crash of thread `n`. */
+  /** The thread that moves at each turn. A negative number `-1 - n` is a crash of thread `n`, or a job that runs as its wait ends. */
   readonly turns: readonly number[];
 }
 

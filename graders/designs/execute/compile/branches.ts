@@ -17,15 +17,20 @@ export function pointsInTest(source: ResolvedSource, expr: Expr, line: number): 
 export function pointsInBranch(
   source: ResolvedSource,
   { expr }: Condition,
-  line: number,
+  branch: Branch,
 ): OpenPoint[] {
-  const points = pointsInTest(source, expr, line);
+  const points = pointsInTest(source, expr, branch.line);
   const isEnglish = points.some(({ rule }) => rule === "state-the-condition" || expr.kind !== "op");
-  return isEnglish ? [askAboutBranch(line)] : points;
+  return isEnglish ? [askAboutBranch(branch)] : points;
 }
 
-export function askAboutBranch(line: number): OpenPoint {
-  return { rule: "ask-branch", line, answers: ["no row changed", "row changed"] };
+export function askAboutBranch({ label, line }: Branch): OpenPoint {
+  return {
+    rule: "ask-branch",
+    params: { label },
+    line,
+    answers: ["no row changed", "row changed"],
+  };
 }
 
 /** Whether the check or the branch that follows a line tests that line's result. */

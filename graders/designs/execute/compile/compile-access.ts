@@ -1,3 +1,4 @@
+import type { Blueprint } from "../../calculate/blueprint.ts";
 import type { OpenPoint } from "../../model/open-point.ts";
 import type { Access, Assignment, Expr } from "../../model/statement.ts";
 import { constant } from "../../model/expressions.ts";
@@ -5,12 +6,16 @@ import type { WrittenEntity } from "../../model/written-entity.ts";
 import { canRunCommand, unsupportedInScript } from "../redis/redis.ts";
 import { type Schema, unsupportedIn } from "../tables/database.ts";
 import { expressionsIn, mapExpr } from "./map-expressions.ts";
-import type { CommandInstruction, StatementInstruction } from "./program.ts";
+import { type CommandInstruction, nameKey, type StatementInstruction } from "./program.ts";
 import type { Resolved, ResolvedSource } from "./resolve-source.ts";
-import { lackOf, missOf, pointFor, tablesIn } from "./select-steps.ts";
+import { lackOf, missOf, pointFor, type Selection, tablesIn } from "./select-steps.ts";
 
 /** What is known about all statements that run. */
-export interface Analysis {
+export interface Context {
+  readonly blueprint: Blueprint;
+  readonly selection: Selection;
+  /** Whether a scenario looks at what the provider has charged. */
+  readonly observesMoney: boolean;
   readonly schemas: Readonly<Record<string, Schema>>;
   readonly needed: ReadonlyMap<WrittenEntity, ReadonlySet<string>>;
   /** The Redis keys whose values some step reads. */
@@ -22,13 +27,16 @@ interface Compiled {
   readonly points: readonly OpenPoint[];
 }
 
-type Common = Pick<CommandInstruction, "line" | "from" | "to" | "onMiss" | "reads" | "resultName">;
+type Common = Pick<
+  CommandInstruction,
+  "line" | "from" | "to" | "onMiss" | "reads" | "resultName" | "chooses"
+>;
 
 /** Turns a data step into an instruction, or says what keeps it from running. */
 export function compileAccess(
   source: ResolvedSource,
   access: Resolved,
-  analysis: Analysis,
+  context: Context,
 ): Compiled {
   const { line, from, to, attributes, resultName } = access.node;
   const used = source.names.used.get(access.node);
@@ -40,11 +48,29 @@ export function compileAccess(
     to,
     onMiss,
     reads: access.reads,
+    chooses: inputsChosenBy(context.blueprint, source, access),
     ...(resultName && { resultName }),
   };
   return access.kind === "command"
-    ? compileCommand(source, access, analysis, common)
-    : compileStatement(source, access, analysis, common);
+    ? compileCommand(source, access, context, common)
+    : compileStatement(source, access, context, common);
+}
+
+/**
+ * The inputs that a request returns, and that take their value from this step. A read gives one its value only if the
+ * request does not use that input: `SELECT *` also finds the ID of an earlier hold.
+ */
+function inputsChosenBy(
+  { task }: Blueprint,
+  { request, names }: ResolvedSource,
+  { node, reads, isWrite }: Resolved,
+): string[] {
+  const results = [...reads, node.resultName ?? ""].map(nameKey);
+  const stores = isWrite && node.statement.effect !== "delete";
+  return Object.entries(task.scenarioSetup?.inputs ?? {})
+    .filter(([, { returnedBy }]) => returnedBy !== undefined && returnedBy === request)
+    .flatMap(([name]) => (stores || !names.usedInputs.has(name) ? nameKey(name) : []))
+    .filter((it) => results.includes(it));
 }
 
 /** The questions about the names in a statement or an expression. */
@@ -59,7 +85,7 @@ export function cannotRun(codes: readonly string[], line: number): OpenPoint[] {
 function compileStatement(
   source: ResolvedSource,
   access: Resolved & { kind: "statement" },
-  { schemas, needed }: Analysis,
+  { schemas, needed }: Context,
   common: Common,
 ): Compiled {
   const { line, to } = common;
@@ -98,7 +124,7 @@ function compileStatement(
   };
 }
 
-/** An upsert without assignments would keep the old row, so one that loses them all assigns a column to itself. */
+/** An upsert without assignments would keep the old row, so one that loses them all sets one of their columns to NULL. */
 function keepUpdate(set: readonly Assignment[], runs: (it: Assignment) => boolean): Assignment[] {
   const [first] = set;
   if (first === undefined || set.some(runs)) return set.filter(runs);
@@ -122,7 +148,7 @@ function isCertain({ names }: ResolvedSource, value: Expr): boolean {
 function compileCommand(
   source: ResolvedSource,
   access: Resolved & { kind: "command" },
-  { readData }: Analysis,
+  { readData }: Context,
   common: Common,
 ): Compiled {
   const { name, node, data } = access;

@@ -6,8 +6,8 @@ import type { WrittenEntity } from "../../model/written-entity.ts";
 import type { Scenario } from "../../problem/scenario.ts";
 import { diagnosticKey } from "../../text/diagnostic.ts";
 import type { Schema } from "../tables/database.ts";
-import { cannotRun } from "./compile-access.ts";
-import { type Context, SourceCompiler } from "./compile-source.ts";
+import { cannotRun, type Context } from "./compile-access.ts";
+import { SourceCompiler } from "./compile-source.ts";
 import { Names } from "./names.ts";
 import { neededColumns, type RunStatement, testsIn } from "./needed-columns.ts";
 import {
@@ -19,7 +19,7 @@ import {
 } from "./program.ts";
 import { resolveCommand } from "./resolve-access.ts";
 import { type Resolved, type ResolvedSource, resolveSource } from "./resolve-source.ts";
-import { isContested, lackOf, selectSteps, tablesIn } from "./select-steps.ts";
+import { isContested, lackOf, pointFor, selectSteps, tablesIn } from "./select-steps.ts";
 import { sourcesOf } from "./sources.ts";
 import { startRowOf, type TableUse } from "./start-rows.ts";
 import { findTable, productOf, tableFor } from "./tables.ts";
@@ -87,9 +87,7 @@ export function compilePlan(blueprint: Blueprint, scenarios: readonly Scenario[]
       [...never, ...must].some(({ count }) => count === "lostPayments"),
     ),
   };
-  const compiled = sources.map((source, at) =>
-    compileSource(source, context, sources[at + 1], at + 1),
-  );
+  const compiled = sources.map((source) => compileSource(source, context, sources));
   const starts = uses.flatMap((it) => startRowOf(blueprint, it) ?? []);
   const startCommands = startCommandsOf(blueprint, commands);
   const jobs = doubtsAboutJobs(all, selection);
@@ -99,6 +97,7 @@ export function compilePlan(blueprint: Blueprint, scenarios: readonly Scenario[]
     ...starts.flatMap((it) => it.points),
     ...startCommands.points,
     ...jobs.points,
+    ...readsOfCopies(statements, all),
     ...unreturnedInputs(blueprint, sources, stated.length === selection.steps.size),
     ...(blueprint.design.program?.setup.unreadLines ?? []).map((line): OpenPoint => ({
       rule: "setup-line-unreadable",
@@ -130,19 +129,24 @@ export function distinctPoints(points: readonly OpenPoint[]): OpenPoint[] {
   return [...Map.groupBy(points, keyOf).values()].flatMap((same) => same.slice(0, 1));
 }
 
-/** @param next the source after this one, which is its delayed part if it has one, and that source's index */
+/** @param all the sources of the plan's programs */
 function compileSource(
   source: ResolvedSource,
   context: Context,
-  next: ResolvedSource | undefined,
-  nextIndex: number,
+  all: readonly ResolvedSource[],
 ): { program: Program; compiler: SourceCompiler } {
-  const { kind, request, nodes, names, seconds = 0, delayLine = Infinity } = source;
+  const { kind, request, nodes, names, seconds = 0 } = source;
   const compiler = new SourceCompiler(source, context);
-  compiler.add(nodes.filter(({ line }) => line <= delayLine));
-  if (kind === "request" && next?.kind === "delayed" && next.request === request)
-    compiler.code.push({ op: "schedule", program: nextIndex, afterSeconds: next.seconds ?? 0 });
-  compiler.add(nodes.filter(({ line }) => line > delayLine));
+  const sends = all.flatMap(({ sentBy, request: own, seconds: afterSeconds = 0 }, program) =>
+    sentBy && kind === "request" && own === request ? { ...sentBy, program, afterSeconds } : [],
+  );
+  let rest = nodes;
+  for (const send of sends.toSorted((a, b) => a.line - b.line)) {
+    compiler.add(rest.filter(({ line }) => line <= send.line));
+    compiler.code.push({ op: "schedule", ...send });
+    rest = rest.filter(({ line }) => line > send.line);
+  }
+  compiler.add(rest);
   const [first] = source.accesses.keys();
   const program = {
     ...(kind === "request" && request !== undefined && { request }),
@@ -152,6 +156,21 @@ function compileSource(
     newIds: [...names.newIds],
   };
   return { program, compiler };
+}
+
+/** The reads of a table that only other boxes are written to, as with a replica. A run copies no rows. */
+function readsOfCopies(
+  statements: readonly RunStatement[],
+  sources: readonly ResolvedSource[],
+): OpenPoint[] {
+  const writes = sources
+    .flatMap(({ accesses }) => [...accesses.values()])
+    .filter((it) => it.isWrite);
+  return statements.flatMap(({ access }) => {
+    const own = writes.filter((it) => it.kind === "statement" && it.table === access.table);
+    const isCopy = own.length > 0 && own.every(({ node }) => node.to !== access.node.to);
+    return access.table !== undefined && isCopy ? pointFor(access, "copy") : [];
+  });
 }
 
 function tableUses(
@@ -191,12 +210,14 @@ function shownOf(
   { box, table, statements, needed }: TableUse,
 ): Plan["shown"][number] {
   const own = statements.map(({ access }) => access).filter((it) => it.table === table);
+  const { inputs = {} } = blueprint.task.scenarioSetup ?? {};
+  const namesCaller = (name: string): boolean => inputs[name]?.value === "{caller}";
   const isStored = (name: string): boolean =>
     own.some(({ statement }) =>
       statement.set.some(
         ({ column, value }) =>
           column === name &&
-          (value.kind === "const" || (value.kind === "param" && /user/i.test(value.name))),
+          (value.kind === "const" || (value.kind === "param" && namesCaller(value.name))),
       ),
     );
   const columns = table.columns

@@ -1,4 +1,5 @@
-import type { Blueprint } from "../../calculate/blueprint.ts";
+import type { Step } from "../../model/design.ts";
+import { nodesOf } from "../../model/expressions.ts";
 import {
   type AccessNode,
   type Arrow,
@@ -11,28 +12,15 @@ import type { OpenPoint } from "../../model/open-point.ts";
 import { PROVIDER_ACTIONS } from "../../model/run.ts";
 import type { AppCheck, TransactionControl } from "../../model/statement.ts";
 import { unsupportedIn } from "../tables/database.ts";
-import { type Analysis, cannotRun, compileAccess } from "./compile-access.ts";
-import {
-  askAboutBranch,
-  outcomeOf,
-  pointsInBranch,
-  pointsInTest,
-  testsResultAfter,
-  unclearBranch,
-} from "./branches.ts";
+import { outcomeOf, pointsInTest, testsResultAfter } from "./branches.ts";
+import { cannotRun, compileAccess, type Context } from "./compile-access.ts";
 import { withJoinedSteps } from "./joined-steps.ts";
-import { ownerOf } from "./owners.ts";
+import { isInSameCall, ownerOf } from "./owners.ts";
 import type { Doubt, Instruction, TestInstruction } from "./program.ts";
 import { type Resolved, type ResolvedSource, rowNames } from "./resolve-source.ts";
-import { hasUnusedResult, lackOf, needsWaiting, pointFor, type Selection } from "./select-steps.ts";
+import { hasUnusedResult, lackOf, needsWaiting, pointFor } from "./select-steps.ts";
+import { kindOfCritical, reviewBlock, type Scope, stepsIn, takenBranches } from "./review-block.ts";
 import { stepAt } from "./sources.ts";
-
-export interface Context extends Analysis {
-  readonly blueprint: Blueprint;
-  readonly selection: Selection;
-  /** Whether a scenario looks at what the provider has charged. */
-  readonly observesMoney: boolean;
-}
 
 const QUEUED = { begin: "MULTI", commit: "EXEC", rollback: "DISCARD" } as const;
 
@@ -42,14 +30,15 @@ export class SourceCompiler {
   readonly points: OpenPoint[] = [];
   readonly doubts: Doubt[] = [];
   readonly #source: ResolvedSource;
-  readonly #context: Context;
-  readonly #owners = new Set<string>();
+  readonly #context: Scope;
+  /** For each owner so far: the last step that waits for it. */
+  readonly #owners = new Map<string, Step>();
   /** The kind of the `critical` block around the current step. */
   #within: "transaction" | "script" | undefined;
 
   constructor(source: ResolvedSource, context: Context) {
     this.#source = source;
-    this.#context = context;
+    this.#context = { ...context, source };
   }
 
   add(written: readonly ListingNode[], isInBranch = false): void {
@@ -73,8 +62,7 @@ export class SourceCompiler {
   }
 
   #selected(node: AccessNode): Resolved | undefined {
-    const access = this.#source.accesses.get(node);
-    return access && this.#context.selection.steps.has(access) ? access : undefined;
+    return stepsIn(this.#context, [node])[0];
   }
 
   #doubt(point: OpenPoint, prevents: Doubt["prevents"]): void {
@@ -97,12 +85,7 @@ export class SourceCompiler {
     if (this.#selected(node) === undefined) return;
     if (needsWaiting(this.#context.blueprint, this.#source, access))
       this.points.push(pointFor(access, "wait"));
-    const owner =
-      access.step &&
-      !this.#owners.has(from) &&
-      ownerOf(this.#context.blueprint, this.#source, access.step);
-    if (owner) this.code.push(owner);
-    this.#owners.add(from);
+    if (access.step !== undefined) this.#addOwner(access.step);
     const { instruction, points } = compileAccess(this.#source, access, this.#context);
     this.points.push(...points);
     if (instruction === undefined) return;
@@ -124,6 +107,17 @@ export class SourceCompiler {
     }
     const goesOn = next?.kind === "check" && next.check.action === "go on";
     this.code.push(goesOn ? { ...instruction, onMiss: "go on" } : instruction);
+  }
+
+  /** An owner serves one call at a time, so others may get in between two calls of one request. */
+  #addOwner(step: Step): void {
+    for (const [box, earlier] of this.#owners)
+      if (!isInSameCall(step, earlier)) this.code.push({ op: "release", box });
+    const { wait, question } = ownerOf(this.#context.blueprint, this.#source, step);
+    if (question !== undefined) this.#doubt(question, "anything");
+    if (wait === undefined) return;
+    this.code.push(wait);
+    this.#owners.set(step.from.name, step);
   }
 
   /** Each statement begins its own transaction, so a written `BEGIN` adds nothing. */
@@ -189,9 +183,13 @@ export class SourceCompiler {
     if (check.action === "go on" || check.when === undefined)
       return void this.code.push({ op: check.action });
     const { action, when, isNegated = false } = check;
-    // Leaving out a check can only let more calls through, so a pass without it is still certain.
-    const [point] = pointsInTest(this.#source, when.expr, line);
-    if (point !== undefined) return this.#doubt(point, "anything");
+    const points = pointsInTest(this.#source, when.expr, line);
+    if (points.length > 0) {
+      // A check of something else, such as a token, may stay out. One of a value that was read may stop every call.
+      if (nodesOf(when.expr).some(({ kind }) => kind === "column")) this.points.push(...points);
+      else for (const it of points) this.#doubt(it, "anything");
+      return;
+    }
     const otherwise = this.code.length + 2;
     this.code.push(
       { op: "test", line, action, when, isNegated, otherwise, guardsWrite: false },
@@ -201,68 +199,37 @@ export class SourceCompiler {
 
   #addBlock(block: BlockNode): void {
     const { keyword, line, branches } = block;
+    const { isSkipped, points = [], doubts = [] } = reviewBlock(this.#context, block);
+    this.points.push(...points);
+    for (const { point, prevents } of doubts) this.#doubt(point, prevents);
     const names = this.#source.loops.get(line);
     const [body] = branches;
-    if (body === undefined || !this.#matters([block], true)) return;
+    if (body === undefined || isSkipped === true) return;
     if (keyword === "critical") this.#addCritical(body);
     else if (keyword === "loop" && names !== undefined) this.#addLoop(names, body.nodes, false);
     else if (keyword === "loop" || keyword === "par") for (const it of branches) this.add(it.nodes);
     else this.#addBranches(block);
   }
 
-  /** Whether these nodes include one that can change what a caller observes. */
-  #matters(nodes: readonly ListingNode[], countsReplies = false): boolean {
-    return flattened(nodes).some((it) => {
-      if (it.kind === "access")
-        return (
-          this.#selected(it) !== undefined || (countsReplies && it.statement.effect === "read")
-        );
-      if (it.kind === "provider") return this.#context.observesMoney;
-      return it.kind === "reply" ? countsReplies : it.kind !== "block";
-    });
-  }
-
-  #addCritical({ label, nodes, line }: Branch): void {
+  #addCritical(body: Branch): void {
     const outer = this.#within;
-    const steps = flattened(nodes).flatMap(
-      (it) => (it.kind === "access" && this.#selected(it)) || [],
-    );
-    const boxes = new Map(steps.map(({ node }) => [node.to, node]));
-    const isScript = /\b(?:script|lua)\b/i.test(label);
-    const isTransaction = !isScript && /\b(?:transaction|txn?|serializable)\b/i.test(label);
-    if (isScript && (boxes.size > 1 || steps.some(({ step }) => step?.to.kind === "sql")))
-      this.points.push({ rule: "script-outside-one-cache", line });
-    this.#within = isScript ? "script" : isTransaction ? "transaction" : outer;
-    if (isScript) this.code.push({ op: "atomic", isOn: true });
-    this.add(nodes);
+    const kind = kindOfCritical(body);
+    this.#within = kind ?? outer;
+    if (kind === "script") this.code.push({ op: "atomic", isOn: true });
+    this.add(body.nodes);
     this.#within = outer;
-    if (isScript) this.code.push({ op: "atomic", isOn: false });
-    for (const { from, to, line: last } of isTransaction && outer === undefined
-      ? boxes.values()
-      : [])
-      this.code.push({
-        op: "control",
-        line: last,
-        from,
-        to,
-        control: { kind: "transaction", action: "commit" },
-      });
+    if (kind === "script") this.code.push({ op: "atomic", isOn: false });
+    if (kind !== "transaction" || outer !== undefined) return;
+    const control = { kind: "transaction", action: "commit" } as const;
+    const boxes = new Map(stepsIn(this.#context, body.nodes).map(({ node }) => [node.to, node]));
+    for (const { line, from, to } of boxes.values())
+      this.code.push({ op: "control", line, from, to, control });
   }
 
-  #addBranches({ keyword, branches }: BlockNode): void {
-    const points = branches.flatMap(({ test, line }) =>
-      typeof test === "string" ? [] : pointsInBranch(this.#source, test, line),
-    );
-    if (points.length > 0) {
-      if (this.#matters(branches.flatMap(({ nodes }) => nodes))) this.points.push(...points);
-      return;
-    }
+  #addBranches(block: BlockNode): void {
+    const { keyword } = block;
     const jumps: number[] = [];
-    for (const { test, nodes, line } of branches) {
-      if (test === "failure") {
-        if (this.#matters(nodes)) this.#doubt(askAboutBranch(line), "lost payment");
-        continue;
-      }
+    for (const { test, nodes, line } of takenBranches(block)) {
       const at = this.code.length;
       if (test !== "always") this.code.push({ op: "jump", to: at });
       this.add(nodes, true);
@@ -270,11 +237,9 @@ export class SourceCompiler {
       if (replies.includes(false)) this.code.push({ op: "stop" });
       else if (keyword === "break" || (keyword === "opt" && replies.length > 0))
         this.code.push({ op: replies.length > 0 ? "finish" : "stop" });
-      if (test === "always") break;
+      if (typeof test === "string") break;
       jumps.push(this.code.push({ op: "jump", to: at }) - 1);
-      const guardsWrite = flattened(nodes).some(
-        (it) => it.kind === "access" && this.#selected(it)?.isWrite,
-      );
+      const guardsWrite = stepsIn(this.#context, nodes).some(({ isWrite }) => isWrite);
       const instruction: TestInstruction = {
         op: "test",
         line,
@@ -287,8 +252,6 @@ export class SourceCompiler {
       this.code[at] = instruction;
     }
     for (const at of jumps) this.code[at] = { op: "jump", to: this.code.length };
-    const unclear = keyword === "break" ? undefined : unclearBranch(branches);
-    if (unclear !== undefined) this.points.push({ rule: "ask-outcome", line: unclear.line });
   }
 
   /** In a job, the steps after a read run once for each row, unless the job draws that loop itself. */

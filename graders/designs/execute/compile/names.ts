@@ -7,6 +7,9 @@ import { isSameName, nameWords } from "../../text/names.ts";
 import { mapExpr } from "./map-expressions.ts";
 import { nameKey } from "./program.ts";
 
+/** The name of a parameter such as `?` or `$1`. */
+const UNNAMED = /^\d*$/;
+
 /** Where a name stands. */
 export interface Use {
   readonly line: number;
@@ -73,35 +76,41 @@ export class Names {
 
   /** Resolves a parameter. One without a name, such as `?` or `$1`, takes the name of its column. */
   resolve(written: string, use: Use): Expr {
-    const isUnnamed = /^\d*$/.test(written);
-    const found = isUnnamed ? this.#findByColumn(use) : this.find(written);
+    const found = UNNAMED.test(written) ? this.#findByColumn(use) : this.find(written);
     if (found !== undefined) return found;
-    const { line, table, column } = use;
     const unknown: Expr = { kind: "param", name: written };
-    const name = isUnnamed ? `${table}.${column}` : `:${written}`;
-    const point: OpenPoint =
-      isUnnamed && column === undefined
-        ? { rule: "state-the-condition", params: { lacks: "value" }, line }
-        : {
-            rule: "ask-name",
-            params: { name, ...this.#place() },
-            line,
-            answers: this.#answers(written, use),
-          };
-    this.unresolved.set(unknown, point);
+    this.unresolved.set(unknown, this.askAbout(written, use));
     return unknown;
+  }
+
+  /** The question about a parameter that does not resolve. */
+  askAbout(written: string, use: Use): OpenPoint {
+    const { line, table, column } = use;
+    const isUnnamed = UNNAMED.test(written);
+    if (isUnnamed && column === undefined)
+      return { rule: "state-the-condition", params: { lacks: "value" }, line };
+    const params = { name: isUnnamed ? `${table}.${column}` : `:${written}`, ...this.#place() };
+    return { rule: "ask-name", params, line, answers: this.#answers(written, use) };
+  }
+
+  /** Whether a value is a length of time in seconds: an interval, or an input such as `:holdTime`. */
+  isDuration(value: Expr): boolean {
+    const input = value.kind === "param" ? this.inputNamed(value.name) : undefined;
+    const { inputs = {} } = this.#blueprint.task.scenarioSetup ?? {};
+    return value.kind === "interval" || inputs[input ?? ""]?.formula !== undefined;
   }
 
   /** What a name stands for. Undefined if it is not declared, an input or a value that was read. */
   find(name: string, seen: readonly DeclaredName[] = []): Expr | undefined {
     const local = this.#locals.get(nameKey(name));
     if (local !== undefined) return { kind: "param", name: local };
-    const given = this.#findGiven(name, seen);
+    const given = this.findGiven(name, seen);
     const read = given === undefined ? this.#useRead(name) : undefined;
     return read === undefined ? given : { kind: "param", name: read };
   }
 
-  #findGiven(name: string, seen: readonly DeclaredName[]): Expr | undefined {
+  /** What a declared name or an input stands for. */
+  findGiven(name: string, seen: readonly DeclaredName[] = []): Expr | undefined {
     const declared = this.#findDeclared(undefined, name, seen);
     const input = declared === undefined ? this.inputNamed(name) : undefined;
     if (input === undefined)
@@ -114,7 +123,7 @@ export class Names {
   #findByColumn({ table, column, isListItem }: Use): Expr | undefined {
     if (column === undefined) return undefined;
     const list = isListItem === true ? this.#listOf(column) : undefined;
-    return this.#findDeclared(table, column, []) ?? this.#findGiven(list ?? column, []);
+    return this.#findDeclared(table, column, []) ?? this.findGiven(list ?? column);
   }
 
   #listOf(item: string): string | undefined {

@@ -43,15 +43,19 @@ export type Instruction =
   | { readonly op: "next" }
   /** Waits until this box has finished its earlier calls for the same key. */
   | { readonly op: "owner"; readonly box: string; readonly key: Expr | undefined }
+  /** Lets this box serve its next call. */
+  | { readonly op: "release"; readonly box: string }
   | { readonly op: "atomic"; readonly isOn: boolean }
   /** Runs a program after a delay, with this call's values. */
-  | { readonly op: "schedule"; readonly program: number; readonly afterSeconds: number };
+  | (Arrow & { readonly op: "schedule"; readonly program: number; readonly afterSeconds: number });
 
 interface StoreInstruction extends Arrow {
   /** What follows a miss: the default stop, a test of the design's own, or the next step. */
   readonly onMiss: "stop" | "test" | "go on";
   /** The name of its single result, as in `n = INCR hits`. */
   readonly resultName?: string;
+  /** The inputs that it gives a value, as `RETURNING id AS holdId` does. */
+  readonly chooses?: readonly string[];
 }
 
 export interface StatementInstruction extends StoreInstruction {

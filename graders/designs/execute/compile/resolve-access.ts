@@ -111,6 +111,13 @@ export function namesRead({ returns = [] }: Access, table: WrittenEntity | undef
   });
 }
 
+/** Whether an argument of a Redis command is in milliseconds, as the one after `PX` is. */
+function takesMs(command: string, args: readonly Expr[], at: number): boolean {
+  const before = args[at - 1];
+  if (before?.kind === "const" && /^PX/i.test(String(before.value))) return true;
+  return at === 1 && /^P(?:SETEX|EXPIRE)/.test(command);
+}
+
 /** A Redis command's name and its resolved arguments. */
 export function resolveCommand(
   statement: Access | Script,
@@ -127,8 +134,12 @@ export function resolveCommand(
     return parts.every(({ kind }) => kind === "const") ? expr : operation("||", ...parts);
   };
   const resolve = (args: readonly Expr[]): Expr[] => args.map((it) => mapExpr(it, change));
-  if (statement.kind === "access")
-    return { name: statement.command?.name ?? "", args: resolve(statement.command?.args ?? []) };
+  if (statement.kind === "access") {
+    const { name = "", args = [] } = statement.command ?? {};
+    const inUnit = (arg: Expr, at: number): Expr =>
+      takesMs(name, args, at) && names.isDuration(arg) ? operation("*", arg, constant(1000)) : arg;
+    return { name, args: resolve(args).map(inUnit) };
+  }
   const keys = statement.keys.map(({ parts }) => operation("||", ...parts));
   const args = [
     constant(statement.source),

@@ -81,7 +81,7 @@ export function resolveSource(blueprint: Blueprint, source: Source): ResolvedSou
       const step = it.kind === "access" ? stepAt(source, it) : undefined;
       return (
         it.kind === "block" ||
-        step?.verb === "read" ||
+        (step?.verb === "read" && step.attributes.guard !== "lock") ||
         (step?.to.kind === "cache" &&
           step.branch === "miss" &&
           step.attributes.guard === undefined &&

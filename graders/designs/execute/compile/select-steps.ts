@@ -1,6 +1,7 @@
 import type { Blueprint } from "../../calculate/blueprint.ts";
 import { conjunctsOf, nodesOf } from "../../model/expressions.ts";
 import type { OpenPoint } from "../../model/open-point.ts";
+import type { Expr } from "../../model/statement.ts";
 import { expressionsIn } from "./map-expressions.ts";
 import type { Resolved, ResolvedSource } from "./resolve-source.ts";
 import { findColumn } from "./tables.ts";
@@ -37,10 +38,9 @@ export function selectSteps(blueprint: Blueprint, sources: readonly ResolvedSour
     size = steps.size;
     for (const { accesses, names } of runnable) {
       const own = [...accesses.values()];
-      for (const access of own) if (access.isWrite && data.has(access.data)) add(access);
+      for (const access of own) if (dataWrittenBy(access).some((it) => data.has(it))) add(access);
       if (!own.some((it) => steps.has(it))) continue;
-      for (const access of own)
-        if (!access.isWrite && (names.used.has(access.node) || locks(access))) add(access);
+      for (const access of own) if (names.used.has(access.node) || locks(access)) add(access);
     }
   }
   return { steps, data };
@@ -81,8 +81,28 @@ function locks(access: Resolved): boolean {
 
 /** The tables or keys of a step, those of its subqueries too. */
 function dataOf(access: Resolved): string[] {
-  if (access.kind === "command") return [access.data];
-  return [access.data, ...tablesIn(access).map((it) => `${access.node.to}/${it}`)];
+  const names = access.kind === "command" ? keysIn(access) : tablesIn(access);
+  return [access.data, ...names.map((it) => `${access.node.to}/${it}`)];
+}
+
+/** The tables or keys that a step may change, also in a `WITH` query or through a further key. */
+function dataWrittenBy(access: Resolved): string[] {
+  if (access.kind === "command") return access.isWrite ? dataOf(access) : [];
+  const inner = (access.statement.with ?? []).map(({ statement }) => statement);
+  const tables = inner.filter(({ effect }) => effect !== "read").map(({ table }) => table);
+  return [
+    ...(access.isWrite ? [access.data] : []),
+    ...tables.map((it) => `${access.node.to}/${it}`),
+  ];
+}
+
+/** The patterns of a command's arguments that may be keys: `hold:*` for `hold:{seatId}`. */
+function keysIn({ args }: Resolved & { kind: "command" }): string[] {
+  const patternOf = (expr: Expr): string => {
+    if (expr.kind === "op" && expr.op === "||") return expr.args.map(patternOf).join("");
+    return expr.kind === "const" ? String(expr.value) : "*";
+  };
+  return args.map(patternOf).filter((it) => /^\S+:\S+$/.test(it));
 }
 
 export function tablesIn({ statement }: Resolved & { kind: "statement" }): string[] {
@@ -117,9 +137,10 @@ export function needsWaiting(
   { kind, names }: ResolvedSource,
   access: Resolved,
 ): boolean {
-  if (kind !== "request" || access.kind === "command" || !access.step?.isHandOff) return false;
-  const isUpdate = access.statement.effect === "update";
-  return names.used.has(access.node) || (isUpdate && isContested(blueprint, access));
+  if (kind !== "request" || !access.step?.isHandOff) return false;
+  const mayMiss =
+    access.kind === "command" ? missOf(access) !== undefined : access.statement.effect === "update";
+  return names.used.has(access.node) || (mayMiss && isContested(blueprint, access));
 }
 
 /** What a step leaves unsaid, so that it cannot run. A job's statement needs no row, since it may change many. */
@@ -164,8 +185,8 @@ export function lackOf(
 
 export function pointFor(
   access: Resolved,
-  lacks: "condition" | "values" | "row" | "check" | "wait",
+  lacks: "condition" | "values" | "row" | "check" | "wait" | "copy",
 ): OpenPoint {
-  const data = access.kind === "statement" ? access.statement.table : "";
+  const data = access.kind === "statement" ? access.statement.table : (access.step?.name ?? "");
   return { rule: "state-the-condition", params: { lacks, data }, line: access.node.line };
 }

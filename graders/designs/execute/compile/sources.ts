@@ -1,7 +1,7 @@
 import type { Blueprint } from "../../calculate/blueprint.ts";
 import { afterSecondsOf } from "../../model/delays.ts";
 import { chainOf, type Step, timersOf } from "../../model/design.ts";
-import { flattened, type Listing, type ListingNode } from "../../model/listing.ts";
+import { type Arrow, flattened, type Listing, type ListingNode } from "../../model/listing.ts";
 
 /** The part of a design that runs as one program. */
 export interface Source {
@@ -16,11 +16,11 @@ export interface Source {
   readonly steps: readonly Step[];
   /** A job's period, or the delay. */
   readonly seconds?: number;
-  /** The line that starts a delay. */
-  readonly delayLine?: number;
+  /** The step that starts the delay. */
+  readonly sentBy?: Arrow;
 }
 
-/** The programs of these requests, each followed by its delayed part, and then the design's jobs. */
+/** The programs of these requests, each followed by its delayed parts, and then the design's jobs. */
 export function sourcesOf(blueprint: Blueprint, requests: readonly string[]): Source[] {
   const listings = blueprint.design.program?.listings ?? [];
   const jobs = listings.filter(({ request }) => request === undefined);
@@ -34,7 +34,7 @@ export function sourcesOf(blueprint: Blueprint, requests: readonly string[]): So
     const { steps = [] } = blueprint.route(request) ?? {};
     const own = listings.filter((it) => it.request === request);
     const nodes = [...own, ...jobs.filter((it) => continues(it, steps))].flatMap((it) => it.nodes);
-    return splitAtDelay({ kind: "request", request, nodes, steps });
+    return splitAtDelays({ kind: "request", request, nodes, steps });
   });
   const requestSteps = blueprint.routes.flatMap((it) => (it.request === undefined ? [] : it.steps));
   // A request that only a timer starts, such as letting the next fans in, is a job too.
@@ -62,25 +62,40 @@ function jobsIn(listing: Listing, all: readonly Step[]): Source[] {
   });
 }
 
-function splitAtDelay(source: Source): Source[] {
+/** A request, and then one source for the steps behind each of its delays. */
+function splitAtDelays(source: Source): Source[] {
   const { nodes, steps } = source;
-  const delayOf = (step: Step): Step | undefined =>
-    step.verb === "send" ? undefined : chainOf(step).find((it) => afterSecondsOf(it) > 0);
-  const delayIn = (node: ListingNode): Step | undefined => {
-    const lines = flattened([node]).map(({ line }) => line);
-    return steps.filter(({ line }) => lines.includes(line)).flatMap((it) => delayOf(it) ?? [])[0];
+  const delaysOf = (step: Step): Step[] =>
+    chainOf(step).filter((it) => afterSecondsOf(it) > 0 && (it !== step || step.verb !== "send"));
+  const delaysAt = (at: number): Step[] => {
+    const lines = flattened(nodes.slice(at, at + 1)).map(({ line }) => line);
+    const own = steps.filter(({ line }) => lines.includes(line));
+    return own.map(delaysOf).find((it) => it.length > 0) ?? [];
   };
-  const at = nodes.findIndex((node) => delayIn(node) !== undefined);
-  const [first] = nodes.slice(at);
-  const delay = at === -1 || first === undefined ? undefined : delayIn(first);
-  if (delay === undefined) return [source];
-  // A transaction of the delayed part begins above its first statement.
-  const before = nodes[at - 1];
-  const start = before?.kind === "control" && before.control.action === "begin" ? at - 1 : at;
-  return [
-    { ...source, nodes: nodes.slice(0, start), delayLine: delay.line },
-    { ...source, kind: "delayed", nodes: nodes.slice(start), seconds: afterSecondsOf(delay) },
-  ];
+  // A `BEGIN` belongs to the step below it, and a check or a `COMMIT` to the one above.
+  const delays: Step[][] = [];
+  for (const [at, node] of nodes.entries()) {
+    const isBegin = node.kind === "control" && node.control.action === "begin";
+    const follows = node.kind === "check" || (node.kind === "control" && !isBegin);
+    delays.push(follows ? (delays.at(-1) ?? []) : delaysAt(at + Number(isBegin)));
+  }
+  const groups = Map.groupBy(nodes, (_, at) => delays[at]?.[0]);
+  const delayed = [...groups].flatMap(([last, own]): Source[] => {
+    const all = delays.find(([it]) => it === last) ?? [];
+    const first = all.at(-1);
+    if (first === undefined) return [];
+    const sentBy = { line: first.line, from: first.from.name, to: first.to.name };
+    return [
+      {
+        ...source,
+        kind: "delayed",
+        nodes: own,
+        seconds: all.reduce((total, it) => total + afterSecondsOf(it), 0),
+        sentBy,
+      },
+    ];
+  });
+  return [{ ...source, nodes: groups.get(undefined) ?? [] }, ...delayed];
 }
 
 export function stepAt({ steps }: Source, node: { line: number; part?: number }): Step | undefined {

@@ -9,6 +9,8 @@ import { mapExpr } from "./map-expressions.ts";
 import { nameKey } from "./program.ts";
 
 const PRODUCTS: readonly (readonly [RegExp, Product])[] = [
+  // These may be named with the protocol that they speak, as in `TiDB (MySQL)`.
+  [/cockroach|yugabyte|spanner|dsql|tidb|mariadb/i, "other-sql"],
   [/postgres/i, "postgresql"],
   [/mysql/i, "mysql"],
   [/dynamo/i, "dynamodb"],

@@ -33,7 +33,7 @@ export function presentRun(trace: Trace, context: RunContext): Run {
   const { plan, schedule, start } = machine;
   const { id, story, expected } = schedule.scenario;
   const scenes = scenesOf(trace);
-  const mistake = broken && mistakeIn(scenes, broken, schedule);
+  const mistake = broken && mistakeIn(scenes, broken, machine);
   const first = itemsIn(plan, start.world, "");
   const shown = shownItems(plan, first, scenes, mistake?.scene);
   const snapshot = (items: ReadonlyMap<string, Item>): Snapshot =>

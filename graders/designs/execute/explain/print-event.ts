@@ -48,6 +48,13 @@ export function printEvent(event: Event, keys: readonly string[], isWrong: boole
     }
     case "let":
       return [[text(`let ${it.name} = `), ...withValues(it.value, moment)]];
+    case "schedule":
+      return [
+        [
+          text("send, to arrive after "),
+          text(printExpr({ kind: "interval", seconds: it.afterSeconds })),
+        ],
+      ];
     case "provider":
       return [[text(`${it.action} at ${it.to}`)]];
     default:

@@ -1,6 +1,6 @@
 import type { Expectation } from "../../problem/scenario.ts";
 import { callsOf } from "../scenarios/expectations.ts";
-import type { Schedule } from "../scenarios/schedule.ts";
+import type { ScenarioMachine } from "../scenarios/scenario-machine.ts";
 import type { Scene } from "./scenes.ts";
 
 /** The first step of a run that should have gone otherwise. */
@@ -15,7 +15,7 @@ export interface Mistake {
 export function mistakeIn(
   scenes: readonly Scene[],
   broken: Expectation,
-  schedule: Schedule,
+  { schedule, plan }: ScenarioMachine,
 ): Mistake | undefined {
   const calls = callsOf(broken, schedule);
   const own = scenes.filter(({ event }) => calls.includes(event.process?.call ?? -1));
@@ -42,7 +42,13 @@ export function mistakeIn(
     return scene && { scene, shouldSucceed: true };
   }
   const winners = own.filter(({ event }) => event.ends === "succeeded").map(ofCall);
-  const overwrite = firstOverwrite(scenes, winners.flat());
+  // Callers may rightly change one row in turn, such as a counter, so the rows that they compete for come first.
+  const isContested = ({ event: { instruction: it } }: Scene): boolean =>
+    it?.op === "statement" &&
+    plan.shown.some(({ table, isContested: is }) => is && table === it.statement.table);
+  const overwrite =
+    firstOverwrite(scenes.filter(isContested), winners.flat()) ??
+    firstOverwrite(scenes, winners.flat());
   const last = winners.at(-1) ?? [];
   const scene = overwrite?.scene ?? last.find(({ changed }) => changed.length > 0) ?? last.at(-1);
   return scene && { ...overwrite, scene, shouldSucceed: false };

@@ -38,15 +38,9 @@ export function wordsOf(
   process: Pick<Process, "given" | "read">,
   nowSeconds: number,
 ): string[] {
-  const values = args.flatMap((arg, at) => {
+  const values = args.flatMap((arg) => {
     const list = arg.kind === "param" && TAKES_LIST.test(name) ? valuesOf(process, arg.name) : [];
-    if (list.length > 1) return list;
-    const value = valueIn(arg, process, nowSeconds);
-    const before = args[at - 1];
-    const isMs =
-      (before?.kind === "const" && /^PX/i.test(String(before.value))) ||
-      (name.startsWith("P") && at === 1);
-    return isMs && arg.kind === "interval" ? [arg.seconds * 1000] : [value];
+    return list.length > 1 ? list : [valueIn(arg, process, nowSeconds)];
   });
   return [name, ...values.map((it) => (it === null ? "" : String(it)))];
 }
@@ -68,7 +62,15 @@ export function sendCommand(
   return { world: { ...world, caches: { ...world.caches, [to]: redis } }, reply };
 }
 
-/** Rolls back all that a session has left open, and lets its owners serve the next call. */
+/** Lets an owner that is serving this session serve its next call. Without a box, all such owners do. */
+export function releaseOwners(world: World, session: string, box?: string): World {
+  const kept = Object.entries(world.owners).filter(
+    ([name, holder]) => holder !== session || (box !== undefined && !name.startsWith(`${box}/`)),
+  );
+  return { ...world, owners: Object.fromEntries(kept) };
+}
+
+/** Rolls back all that a session has left open, and releases its owners. */
 export function closeAll({ schemas }: Plan, world: World, session: string): World {
   const mapped = <T>(
     byBox: Readonly<Record<string, T>>,
@@ -76,14 +78,11 @@ export function closeAll({ schemas }: Plan, world: World, session: string): Worl
   ): Record<string, T> =>
     Object.fromEntries(Object.entries(byBox).map(([box, store]) => [box, close(store, box)]));
   return {
-    ...world,
+    ...releaseOwners(world, session),
     databases: mapped(world.databases, (it, box) =>
       disconnect(schemas[box] as Schema, it, session),
     ),
     caches: mapped(world.caches, (it) => closeConnection(it, session)),
-    owners: Object.fromEntries(
-      Object.entries(world.owners).filter(([, holder]) => holder !== session),
-    ),
   };
 }
 

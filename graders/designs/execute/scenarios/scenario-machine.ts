@@ -79,7 +79,10 @@ export class ScenarioMachine implements Machine<State, Choice> {
     for (const turn of turns) {
       try {
         const advance = this.#advanceToChoice(from, turn);
-        if (advance !== undefined)
+        // An optional job that finds nothing to do makes no other run.
+        const isSame = ({ state }: Move<State, Choice>): boolean =>
+          JSON.stringify(state) === JSON.stringify(advance?.state);
+        if (advance !== undefined && !(turn < 0 && moves.some(isSame)))
           moves.push({ state: advance.state, event: { turn, events: advance.events } });
       } catch (error) {
         if (!(error instanceof Undecided)) throw error;
@@ -105,7 +108,14 @@ export class ScenarioMachine implements Machine<State, Choice> {
     );
     const mayCrash = (at: number): boolean =>
       this.schedule.calls[state.threads[at]?.process?.call ?? -1]?.mayCrash === true;
-    return [...live, ...live.filter(mayCrash).map((at) => -1 - at)];
+    const others = live.filter((at) => mayCrash(at) || this.#isAtOptionalJob(state, at));
+    return [...live, ...others.map((at) => -1 - at)];
+  }
+
+  #isAtOptionalJob(state: State, at: number): boolean {
+    const { next, process, untilSeconds } = state.threads[at] as Thread;
+    const task = this.#tasksOf(state, at)[next];
+    return (process ?? untilSeconds) === undefined && task?.kind === "job" && !!task.isOptional;
   }
 
   /** Starts the next phase once all threads have finished. */
@@ -130,15 +140,17 @@ export class ScenarioMachine implements Machine<State, Choice> {
 
   #advance(from: State, turn: number): Advance | undefined {
     const at = turn < 0 ? -1 - turn : turn;
-    const started =
-      from.threads[at]?.process === undefined
-        ? this.#startTask(from, at)
-        : { state: from, events: [] };
+    const { next: task, process: current } = from.threads[at] as Thread;
+    if (turn >= 0 && this.#isAtOptionalJob(from, at)) {
+      const threads = from.threads.with(at, { next: task + 1 });
+      return { state: this.#settled({ ...from, threads }), events: [] };
+    }
+    const started = current === undefined ? this.#startTask(from, at) : { state: from, events: [] };
     const { state } = started;
     const thread = state.threads[at] as Thread;
     if (thread.process === undefined) return { ...started, state: this.#settled(state) };
     const running = new Turn(this.plan, state.world, thread.process);
-    (turn < 0 ? crash : takeTurn)(running);
+    (turn < 0 && current !== undefined ? crash : takeTurn)(running);
     const { world, process, ended, events, isBlocked } = running;
     if (isBlocked && state === from) return undefined;
     const { call } = process;
@@ -232,12 +244,10 @@ export class ScenarioMachine implements Machine<State, Choice> {
   /** The IDs that a call has made or chosen. The caller sends them with the request that follows. */
   #returnedBy(process: Process): Values {
     const { request, newIds = [] } = this.plan.programs[process.program] ?? {};
-    const chosen = Object.entries(this.#setup.inputs)
-      .filter(([, { returnedBy }]) => returnedBy === request)
-      .map(([name]) => nameKey(name));
-    return Object.fromEntries([
-      ...newIds.map((name) => [nameKey(name), valuesOf(process, name)] as const),
-      ...chosen.map((name) => [name, process.read[name] ?? valuesOf(process, name)] as const),
-    ]);
+    const { inputs } = this.#setup;
+    const chosen = Object.keys(inputs).filter((it) => inputs[it]?.returnedBy === request);
+    return Object.fromEntries(
+      [...newIds, ...chosen].map((name) => [nameKey(name), valuesOf(process, name)]),
+    );
   }
 }

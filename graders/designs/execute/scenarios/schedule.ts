@@ -10,7 +10,8 @@ import type { Values } from "./world.ts";
 
 export type Task =
   | { readonly kind: "call"; readonly call: number }
-  | { readonly kind: "job"; readonly program: number }
+  /** A run that is optional is tried both ways. */
+  | { readonly kind: "job"; readonly program: number; readonly isOptional?: true }
   | { readonly kind: "clock"; readonly seconds: number };
 
 export interface PlannedCall extends ScenarioCall {
@@ -52,15 +53,19 @@ export function scheduleOf(
     });
     return [{ kind: "call", call: calls.length - 1 }];
   };
+  // A timer's phase is unknown, so each job may also run just as a wait ends, however long its period is.
+  const lastRuns = jobs.map(({ program }): Task => ({ kind: "job", program, isOptional: true }));
   const phases = scenario.steps.map((step) =>
-    ("race" in step ? step.race : [[step]]).map((it) => it.flatMap(tasksOf)),
+    "race" in step
+      ? step.race.map((it) => it.flatMap(tasksOf))
+      : [[...tasksOf(step), ...("wait" in step ? lastRuns : [])]],
   );
   return { scenario, calls, phases };
 }
 
 /**
- * A clock jump, with the last two runs of each job in it. A timer's phase is unknown, so a job last runs one whole
- * period before the end. The run before that serves jobs that work in two stages.
+ * A clock jump, with the last two runs of each job that are certain. The last is one whole period before the end.
+ * The run before that serves jobs that work in two stages.
  */
 function tasksDuring(
   seconds: number,

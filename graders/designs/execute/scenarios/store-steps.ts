@@ -124,14 +124,16 @@ function takeReply(turn: Turn, it: CommandInstruction, reply: Reply, key?: strin
 
 function remember(
   turn: Turn,
-  { resultName = "result" }: StoreInstruction,
+  { resultName = "result", chooses = [] }: StoreInstruction,
   count: number,
   result: readonly Value[],
   named: readonly Named[],
 ): void {
   const all: Named[] = [["rows", [count]], ["result", result], [resultName, result], ...named];
   const own = Object.fromEntries(all.map(([name, values]) => [nameKey(name), values]));
-  turn.change({ read: { ...turn.process.read, ...own } });
+  const chosen = Object.entries(own).filter(([name]) => chooses.includes(name));
+  const { read, given } = turn.process;
+  turn.change({ read: { ...read, ...own }, given: { ...given, ...Object.fromEntries(chosen) } });
 }
 
 /** A job that finds nothing to change goes on with its next statement, unless it is working on one row. */

@@ -2,6 +2,7 @@ import type { ProviderAction } from "../../model/run.ts";
 import { type Instruction, nameKey } from "../compile/program.ts";
 import { CannotRun, printValue } from "../values/value.ts";
 import { valueIn } from "./bind.ts";
+import { releaseOwners } from "./connections.ts";
 import { nextItem, retry, runTest, startLoop, stop } from "./control-flow.ts";
 import { awaitOwner, runCommand, runControl, runStatement } from "./store-steps.ts";
 import type { Turn } from "./turn.ts";
@@ -41,15 +42,31 @@ export function crash(turn: Turn): void {
   turn.end("crashed");
 }
 
-/** A `BEGIN` inside a transaction does nothing, and nor does a `COMMIT` outside one. */
-function needsStore({ process }: Turn, it: Instruction): boolean {
+/**
+ * A `BEGIN` inside a transaction does nothing, and nor does a `COMMIT` outside one. A delayed message is lost if the
+ * request's server crashes before it sends it, but not if another box sends it, such as an outbox's relay.
+ */
+function needsStore({ process, program }: Turn, it: Instruction): boolean {
+  if (it.op === "schedule") return it.from === program.box && it.to !== it.from;
   if (it.op !== "control") return it.op === "statement" || it.op === "command" || it.op === "owner";
   return process.transactions.includes(it.to) !== (it.control.action === "begin");
+}
+
+/**
+ * Whether a step leaves an open transaction on an SQL product that kata was not compared with. Such a product may lock
+ * no row until it commits, and then abort, so only the transaction's own writes are certain to be atomic.
+ */
+function reliesOnUncomparedLock({ plan, process }: Turn, it: Instruction): boolean {
+  if (it.op !== "statement" && it.op !== "command" && it.op !== "provider") return false;
+  return process.transactions.some(
+    (box) => box !== it.to && plan.schemas[box]?.product === "other-sql",
+  );
 }
 
 function execute(turn: Turn, it: Instruction): void {
   const { process, world } = turn;
   const { given, read } = process;
+  if (reliesOnUncomparedLock(turn, it)) throw new CannotRun("BEGIN … COMMIT");
   switch (it.op) {
     case "statement":
       return runStatement(turn, it);
@@ -59,6 +76,9 @@ function execute(turn: Turn, it: Instruction): void {
       return needsStore(turn, it) ? runControl(turn, it) : undefined;
     case "owner":
       return awaitOwner(turn, `${it.box}/${it.key && valueIn(it.key, process, world.nowSeconds)}`);
+    case "release":
+      turn.world = releaseOwners(world, process.session, it.box);
+      return;
     case "provider":
       turn.change({ isCharged: IS_CHARGED[it.action] ?? process.isCharged });
       return turn.record({ kind: "provider", action: it.action });
@@ -98,6 +118,7 @@ function execute(turn: Turn, it: Instruction): void {
         ...world,
         timers: [...world.timers, timer].toSorted((a, b) => a.dueSeconds - b.dueSeconds),
       };
+      turn.record({ kind: "done" });
     }
   }
 }

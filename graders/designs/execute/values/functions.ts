@@ -4,6 +4,8 @@ import { CannotRun, type Value } from "./value.ts";
 type Call = (args: readonly Value[]) => Value;
 
 const DAY_SECONDS = 86_400;
+/** Maximum length of a computed text. Each `x || x` doubles one. */
+const MAX_TEXT_CHARACTERS = 10_000;
 const TIMESTAMP = /^(\d{4}-\d\d-\d\d)(?:[T ](\d\d:\d\d(?::[\d.]+)?)(?:Z|\+00(?::00)?)?)?$/;
 
 /** A function that is NULL if an argument is. */
@@ -33,7 +35,11 @@ const like = (flags: string): Call =>
   });
 
 const firstKnown: Call = (args) => args.find((it) => it !== null) ?? null;
-const concat = textual((...texts) => texts.join(""));
+const concat = textual((...texts) => {
+  const text = texts.join("");
+  if (text.length > MAX_TEXT_CHARACTERS) throw new CannotRun("|| with such a long text");
+  return text;
+});
 const same = numeric((it) => it);
 const startOfDay = numeric((it) => it - (it % DAY_SECONDS));
 const remainder = numeric((a, b) => a % b);

@@ -5,6 +5,7 @@ import { designLines, type DesignParts } from "../../syntax/document/read-design
 import type { NumberedLine } from "../../text/numbered-line.ts";
 import { editsOfSetup } from "./setup-edits.ts";
 
+const BRANCH = /^\s*(?:alt|else|opt|break)(?:\s|$)/i;
 const ACTIONS: Readonly<Record<string, string>> = {
   authorize: "Sets the money aside",
   capture: "Takes the money that was set aside",
@@ -19,6 +20,8 @@ export function choicesFor(blueprint: Blueprint, parts: DesignParts, point: Open
   const source = (): NumberedLine[] => designLines(parts).filter(({ line }) => line === point.line);
   const rewritten = (rewrite: (text: string) => string): NumberedLine[] =>
     source().map(({ line, text }) => ({ line, text: rewrite(text) }));
+  // A step's own phrase, such as "after a failure", has no label that a test could replace.
+  if (point.rule === "ask-branch" && !source().every(({ text }) => BRANCH.test(text))) return [];
   return (point.answers ?? []).map((answer): Choice => {
     switch (point.rule) {
       case "ask-name": {

@@ -40,7 +40,7 @@ const redisHold = (...reserve: string[]): TicketDesign => ({
 });
 const delayedRelease = (condition: string): TicketDesign => ({
   boxes: "| Timers | SQS |\n| Releaser | worker |",
-  reserve: lines(HOLD_IF_FREE, "API-)Timers: send after 10m", "API-->>Fan: 201"),
+  reserve: lines("API->>Timers: send after 10m", HOLD_IF_FREE, "API-->>Fan: 201"),
   jobs: [lines("Timers-)Releaser: deliver", `Releaser->>DB: ${FREE} WHERE ${SEAT}${condition}`)],
 });
 const owned = (route: string): TicketDesign => ({

@@ -1,6 +1,6 @@
 import type { Arrow, Branch, Listing, ListingNode } from "../../model/listing.ts";
 import { PROVIDER_ACTIONS, type ProviderAction } from "../../model/run.ts";
-import { checkAtEnd, parseCheck, parseTest } from "../../syntax/checks/parse-check.ts";
+import { checksAtEnd, parseCheck, parseTest } from "../../syntax/checks/parse-check.ts";
 import { labelOf } from "../../syntax/drawing/block-labels.ts";
 import type { Call } from "../../syntax/drawing/call.ts";
 import type { Drawing } from "../../syntax/drawing/read-drawing.ts";
@@ -92,8 +92,8 @@ function nodesOfStatement(
       ...(resultName && { resultName }),
     });
   }
-  const check = nodes.length > 0 ? checkAtEnd(words)?.check : undefined;
-  return check === undefined ? nodes : [...nodes, { kind: "check", line, check }];
+  const checks = nodes.length === 0 ? [] : checksAtEnd(words);
+  return [...nodes, ...checks.map(({ check }) => ({ kind: "check", line, check }) as const)];
 }
 
 /** The action that a call's label names outside its comment, if it names exactly one. */
@@ -108,18 +108,17 @@ function nested(entries: readonly Entry[]): ListingNode[] {
   return [...groups.values()].flatMap((group): ListingNode[] => {
     const first = group[0]?.frames[0];
     if (first === undefined) return group.map(({ node }) => node);
-    const byBranch = Map.groupBy(group, ({ frames }) => frames[0]?.line);
-    const branches = [...byBranch.values()].map((own) =>
-      branchOf(
-        own[0]?.frames[0] ?? first,
-        nested(own.map(({ node, frames }) => ({ node, frames: frames.slice(1) }))),
-      ),
-    );
-    // An empty first branch still decides whether the others run.
-    const opening = { ...first, branch: 0, line: first.block, label: first.firstLabel };
-    if (first.branch > 0) branches.unshift(branchOf(opening, []));
+    // An empty branch still decides whether those below it run.
+    const branches = framesUpTo(group.at(-1)?.frames[0]).map((frame) => {
+      const own = group.filter(({ frames }) => frames[0]?.line === frame.line);
+      return branchOf(frame, nested(own.map((it) => ({ ...it, frames: it.frames.slice(1) }))));
+    });
     return [{ kind: "block", keyword: first.keyword, line: first.block, branches }];
   });
+}
+
+function framesUpTo(last: Frame | undefined): Frame[] {
+  return last === undefined ? [] : [...framesUpTo(last.previous), last];
 }
 
 function branchOf(frame: Frame, nodes: readonly ListingNode[]): Branch {

@@ -1,7 +1,17 @@
 import { inEveryFrontEnd, inNotation, type Message } from "../../text/message.ts";
 import { defineMessage } from "../rule.ts";
 
-type Lack = "condition" | "values" | "row" | "check" | "test" | "value" | "wait";
+type Lack =
+  | "condition"
+  | "values"
+  | "row"
+  | "check"
+  | "test"
+  | "value"
+  | "wait"
+  | "order"
+  | "block"
+  | "copy";
 
 const EDIT_STEP = "Select the step to edit it.";
 const FORM =
@@ -43,6 +53,22 @@ const LACKS: Readonly<Record<Lack, (data: string) => Message>> = {
     why: "A server that does not wait never learns whether a row has changed.",
     action: { ...inNotation("Write its arrow as `->>`."), app: EDIT_STEP },
   }),
+  order: () => ({
+    what: "State the order. These steps run in parallel, but their order can change the outcome.",
+    why: "One of them may still succeed after another has changed no row.",
+    action: inEveryFrontEnd("Move them out of the `par` block, so that one follows the other."),
+  }),
+  block: () => ({
+    what: "State what makes the steps of this block atomic.",
+    action: inEveryFrontEnd(
+      "Label it `transaction` for an SQL database, or `atomic script` for Redis.",
+    ),
+  }),
+  copy: (data) => ({
+    what: `This step checks a copy of \`${data}\` that no step writes to.`,
+    why: "A run has no replication, so that copy would never change.",
+    action: inEveryFrontEnd("Read it from the box that takes the writes."),
+  }),
 };
 
 /** What a design must state before its scenarios can run, or before their result is certain. */
@@ -57,6 +83,9 @@ export const OPEN_POINT_MESSAGES = {
       { lacks: "test" },
       { lacks: "value" },
       { lacks: "wait", data: "seats" },
+      { lacks: "order" },
+      { lacks: "block" },
+      { lacks: "copy", data: "seats" },
     ],
   }),
   "ask-start-value": defineMessage({
@@ -97,13 +126,14 @@ export const OPEN_POINT_MESSAGES = {
     examples: [{ box: "Stripe" }],
   }),
   "ask-branch": defineMessage({
-    word: (): Message => ({
-      what: "State the condition. When does this branch run?",
+    word: (p: { label: string }): Message => ({
+      what: `State the condition. When does the branch "${p.label}" run?`,
       why: "kata cannot run a label in plain English.",
       action: inNotation(
         "Label it `no row changed`, `row changed`, or with a comparison such as `status = 'free'`.",
       ),
     }),
+    examples: [{ label: "the seat is taken" }],
   }),
   "ask-outcome": defineMessage({
     word: (): Message => ({

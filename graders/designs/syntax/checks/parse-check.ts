@@ -15,7 +15,7 @@ const CHECK = /^(stop|retry)(?: (if|unless) (.+))?$/i;
 const LET = /^let :?([\p{L}_][\p{L}\p{N}_]*) ?= ?(.+)$/iu;
 /** A test ends at a comma outside quotes and parentheses, since a phrase such as ", with a timeout of 2s" may follow. */
 const AT_END =
-  /,? (?:and|then) ((?:stop|retry) (?:if|unless) (?:'[^']*'|\((?:[^()]|\([^()]*\))*\)|[^,])+|go on(?=\.?$|,))/i;
+  /,? (?:and|then) ((?:stop|retry) (?:if|unless) (?:'[^']*'|\((?:[^()]|\([^()]*\))*\)|[^,])+|go on(?=\.?$|,))/gi;
 const MISSED =
   /^(?:(?:no|0|zero) rows?(?: (?:is |was |were )?(?:changed|updated|inserted|affected|found))?|(?:a )?duplicate(?: key)?|not found|nil|miss)$/i;
 const MATCHED =
@@ -39,14 +39,12 @@ export function parseCheck(written: string): AppCheck | undefined {
   };
 }
 
-/** Finds the check that ends a statement's words, as in `GET hold:{seatId}, and stop unless result = :userId`. */
-export function checkAtEnd(
-  words: string,
-): { check: AppCheck; start: number; end: number } | undefined {
-  const match = AT_END.exec(words);
-  const check = parseCheck(match?.[1] ?? "");
-  if (match === null || check === undefined) return undefined;
-  return { check, start: match.index, end: match.index + match[0].length };
+/** Finds the checks that end a statement's words, as in `GET hold:{seatId}, and stop unless result = :userId`. */
+export function checksAtEnd(words: string): { check: AppCheck; start: number; end: number }[] {
+  return [...words.matchAll(AT_END)].flatMap(({ 0: whole, 1: text = "", index: start }) => {
+    const check = parseCheck(text);
+    return check === undefined ? [] : { check, start, end: start + whole.length };
+  });
 }
 
 /** Reads the test of a check or a branch. Free text gives an unknown expression. */

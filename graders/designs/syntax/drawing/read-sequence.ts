@@ -19,6 +19,8 @@ export interface Frame {
   readonly label: string;
   /** The label of the block's first branch. */
   readonly firstLabel: string;
+  /** The branch above this one. */
+  readonly previous?: Frame;
 }
 
 export interface DiagramMessage {
@@ -201,7 +203,14 @@ class SequenceReader {
     } else if (continues !== undefined) {
       if (last?.frame === undefined)
         problem({ rule: "branch-outside-block", params: { keyword: continues } });
-      else last.frame = { ...last.frame, branch: last.frame.branch + 1, line, label: nextLabel };
+      else
+        last.frame = {
+          ...last.frame,
+          branch: last.frame.branch + 1,
+          line,
+          label: nextLabel,
+          previous: last.frame,
+        };
     } else if (!/^end$/i.test(text)) return false;
     else if (this.#open.pop() === undefined) problem({ rule: "end-without-block" });
     return true;

@@ -1,6 +1,6 @@
 import type { Statement } from "../../model/statement.ts";
 import { isPlural } from "../../text/names.ts";
-import { checkAtEnd } from "../checks/parse-check.ts";
+import { checksAtEnd } from "../checks/parse-check.ts";
 import { isRedisCommand, parseRedis } from "../redis/parse-redis.ts";
 import { BLOCK_COMMENT, QUOTED_TEXT, withoutBlockComments } from "../sql/comments.ts";
 import { maxSqlLength, parseSql, startsLikeSql } from "../sql/parse-sql.ts";
@@ -118,7 +118,8 @@ export function outlineOf(text: string): string {
 
 /** Whether a text starts with a phrase, a further statement or a remark. Code that goes on, such as `AND x`, does not. */
 function startsOwnWords(text: string, ownKeywords: RegExp): boolean {
-  if (ASIDE.test(text) || startsNextCode(text) || checkAtEnd(` ${text}`)?.start === 0) return true;
+  if (ASIDE.test(text) || startsNextCode(text) || checksAtEnd(` ${text}`)[0]?.start === 0)
+    return true;
   const [first, second, third] = tokenize(text.slice(0, MAX_PHRASE_CHARACTERS));
   if (first?.kind !== "word" || /^\S*[^\w\s,]/.test(text)) return false;
   if (["and", "then"].includes(first.stem) && verbOf(second) !== undefined)
@@ -139,7 +140,7 @@ function startsNextCode(text: string): boolean {
 function takesWords(code: string, rest: string): boolean {
   const [, before = "", word = ""] = /(\S? ?\+ |[ ,])(\p{L}+)$/u.exec(code) ?? [];
   if (before.endsWith("+ ")) return word === "outbox" || (/^['?]/.test(before) && isPlural(word));
-  const isCheck = word === "stop" || checkAtEnd(` and ${word}${rest}`)?.start === 0;
+  const isCheck = word === "stop" || checksAtEnd(` and ${word}${rest}`)[0]?.start === 0;
   return isCheck || (word !== "" && startsPhrase(word + rest));
 }
 

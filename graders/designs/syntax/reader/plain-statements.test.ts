@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import { inBrackets, readStep } from "../../../fixtures/read-step.ts";
 import type { Access } from "../../model/statement.ts";
-import { checkAtEnd } from "../checks/parse-check.ts";
+import { checksAtEnd } from "../checks/parse-check.ts";
 import { parseSql } from "../sql/parse-sql.ts";
 import { splitLabel } from "./split-label.ts";
 
@@ -73,7 +73,7 @@ test.each([
   const reading = readStep(`API->${start}${check}${rest}`);
   expect([inBrackets(reading), reading.ignored, reading.ambiguities]).toEqual([expected, [], []]);
   const words = splitLabel(start.replace(/^\w+: /, "") + check + rest).statements[0]!.words;
-  const found = checkAtEnd(words)!;
+  const found = checksAtEnd(words)[0]!;
   expect(words.slice(found.start, found.end)).toBe(check);
 });
 

@@ -1,6 +1,6 @@
 import type { AppCheck } from "../../model/statement.ts";
 import { findName } from "../../text/names.ts";
-import { checkAtEnd } from "../checks/parse-check.ts";
+import { checksAtEnd } from "../checks/parse-check.ts";
 import { phraseAt } from "./match-phrase.ts";
 import type { ParseState } from "./parse-state.ts";
 
@@ -10,15 +10,16 @@ import type { ParseState } from "./parse-state.ts";
  * free text are left to the other readers.
  */
 export function readCheck(statement: ParseState, verb: string, columns: readonly string[]): void {
-  const found = checkAtEnd(statement.text);
-  if (found === undefined) return;
-  const [start, end] = [statement.endOfText(found.start), statement.endOfText(found.end)];
-  const phrase = phraseAt(statement.tokens, start + Number(statement.is(start, ",")), verb);
-  if (phrase?.end === end || !isStated(found.check, columns)) return;
-  statement.read(start, end);
-  statement.check = statement.text.slice(found.start, found.end).replace(/^[ ,]+/, "");
-  if (verb !== "read" && endsWithoutRow(found.check))
-    statement.attributes.set("onConflict", "stop");
+  for (const found of checksAtEnd(statement.text)) {
+    const [start, end] = [statement.endOfText(found.start), statement.endOfText(found.end)];
+    const phrase = phraseAt(statement.tokens, start + Number(statement.is(start, ",")), verb);
+    if (phrase?.end === end || !isStated(found.check, columns)) continue;
+    statement.read(start, end);
+    const text = statement.text.slice(found.start, found.end);
+    statement.check = `${statement.check ?? ""}${text}`.replace(/^[ ,]+/, "");
+    if (verb !== "read" && endsWithoutRow(found.check))
+      statement.attributes.set("onConflict", "stop");
+  }
 }
 
 /** A lone word is a test only if it is a column. "And retry if timeout" is about the call. */
