@@ -6,11 +6,11 @@ import {
   SEAT,
   SEATS,
   SELL,
-  TAKE,
   type TicketDesign,
   TICKETS,
   ticketSheet,
 } from "../../../fixtures/ticket-design.ts";
+import { BLIND_HOLD, FREE, HOLD_IF_FREE, lines } from "../../../fixtures/ticket-parts.ts";
 import { withEdits } from "../../model/open-question.ts";
 import { parseWorksheet } from "../../syntax/document/parse-worksheet.ts";
 import { judgeDesign } from "../verdict/judge-design.ts";
@@ -18,15 +18,11 @@ import { scenarioRunsOf } from "../verdict/scenario-runs.ts";
 
 const PASSED = { sameSeat: "passed", holdEnds: "passed" };
 const KEY = "reservations:{seatId}";
-const BLIND_HOLD = `API->>DB: UPDATE seats SET ${TAKE} WHERE ${SEAT}`;
-const HOLD_IF_FREE = `${BLIND_HOLD} AND status = 'free'`;
 const READ = `API->>DB: SELECT * FROM seats WHERE ${SEAT}`;
 const STOP_IF_TAKEN = "Note over API: stop if status = 'sold' OR held_until >= now()";
-const FREE = "UPDATE seats SET status = 'free'";
 const RELEASE = `Timers-)Worker: deliver\nWorker->>DB: ${FREE} WHERE ${SEAT} AND status = 'held' AND holder = :userId`;
 const BOXES = "| Worker | worker |\n| Timers | SQS |";
 
-const lines = (...steps: string[]) => steps.join("\n");
 const inTransaction = (...steps: string[]) =>
   lines("API->>DB: BEGIN", ...steps, "API->>DB: COMMIT");
 const byOwner = (...steps: string[]) => lines(...steps).replaceAll("API->>DB", "Seller->>DB");
