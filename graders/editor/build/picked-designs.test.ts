@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import { calculateSheet } from "../../designs/judge/verdict/calculate-sheet.ts";
-import { challengeRunsOf } from "../../designs/judge/scenarios/scenario-checks.ts";
+import { challengeRunsOf } from "../../designs/judge/challenges/scenario-checks.ts";
 import { readSheet } from "../../designs/syntax/board/read-board.ts";
 import { defaultSubject } from "../../fixtures/default-subject.ts";
 import * as build from "../index.ts";

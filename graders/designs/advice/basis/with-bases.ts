@@ -3,7 +3,7 @@ import type { Challenge } from "../../problem/challenge.ts";
 import { challengesOf } from "../../problem/default-challenges.ts";
 import type { Diagnostic } from "../../text/diagnostic.ts";
 import type { ChallengeVerdict } from "../../judge/challenges/challenge-verdict.ts";
-import { challengeRunsOf } from "../../judge/scenarios/scenario-checks.ts";
+import { challengeRunsOf } from "../../judge/challenges/scenario-checks.ts";
 import type { DesignVerdict } from "../../judge/verdict/design-verdict.ts";
 import { assumedLogic } from "./assumed-logic.ts";
 import { calculatedScenarios } from "./calculated-scenarios.ts";

@@ -10,7 +10,7 @@ import type { ChallengeNotes } from "../../syntax/challenge-notes.ts";
 import type { Challenge } from "../../problem/challenge.ts";
 import { challengesOf } from "../../problem/default-challenges.ts";
 import { type Diagnostic, diagnosticOf } from "../../text/diagnostic.ts";
-import { challengeRunsOf } from "../scenarios/scenario-checks.ts";
+import { challengeRunsOf } from "./scenario-checks.ts";
 import { distinctReasons } from "./distinct-reasons.ts";
 import { assumedFor } from "./assumed-for.ts";
 import { assignFinding } from "./assign-finding.ts";

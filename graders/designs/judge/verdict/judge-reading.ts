@@ -11,7 +11,7 @@ import { readChallengeNotes } from "../../syntax/challenge-notes.ts";
 import { listAssumptions, withAttacks } from "./list-assumptions.ts";
 import { type Overruled, withChallenges, withOutcomes } from "../challenges/challenge-checks.ts";
 import { judgeChallenges } from "../challenges/judge-challenges.ts";
-import { isDecidedByRun, withScenarioChecks } from "../scenarios/scenario-checks.ts";
+import { isDecidedByRun, withScenarioChecks } from "../challenges/scenario-checks.ts";
 import { isPartial } from "./blueprint-for.ts";
 import { assumeReading } from "./assume-reading.ts";
 import type { DesignVerdict } from "./design-verdict.ts";

@@ -5,7 +5,7 @@ import type { Check } from "../../rules/check.ts";
 import { isProven, restsOnName } from "../../rules/conditions/matching-names.ts";
 import type { Guarantee } from "../../problem/guarantee.ts";
 import { type Diagnostic, diagnosticOf } from "../../text/diagnostic.ts";
-import { challengeRunsOf } from "../scenarios/scenario-checks.ts";
+import { challengeRunsOf } from "../challenges/scenario-checks.ts";
 import { distinctReasons } from "../challenges/distinct-reasons.ts";
 
 /** The parts of a verdict that determine what has been checked. */

@@ -5,7 +5,7 @@ import type { Run, RunOrder } from "../../model/run.ts";
 import type { Worksheet } from "../../syntax/document/parse-worksheet.ts";
 import { NO_DESIGN } from "../../syntax/document/read-design-parts.ts";
 import type { NumberedLine } from "../../text/numbered-line.ts";
-import { challengeRunsOf } from "../scenarios/scenario-checks.ts";
+import { challengeRunsOf } from "../challenges/scenario-checks.ts";
 import { editsOfSetup, type SetupTarget } from "../scenarios/setup-edits.ts";
 import { calculateSheet } from "./calculate-sheet.ts";
 import type { Subject } from "./subject.ts";

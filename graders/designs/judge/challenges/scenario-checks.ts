@@ -5,9 +5,9 @@ import { challengesOf } from "../../problem/default-challenges.ts";
 import type { Check, DraftFinding, Finding } from "../../rules/check.ts";
 import { SCENARIOS_RULE } from "../../rules/scenarios/scenarios.rule.ts";
 import type { DesignParts } from "../../syntax/document/read-design-parts.ts";
-import { assignFinding } from "../challenges/assign-finding.ts";
-import { choicesFor } from "./point-choices.ts";
-import { type ChallengeRun, runChallenge } from "./run-challenge.ts";
+import { assignFinding } from "./assign-finding.ts";
+import { choicesFor } from "../scenarios/point-choices.ts";
+import { type ChallengeRun, runChallenge } from "../scenarios/run-challenge.ts";
 
 const known = new WeakMap<Blueprint, ChallengeRun[]>();
 
