@@ -1,9 +1,10 @@
-import { isOpenPoint, readBoard, statementOf } from "../../graders/designs/index.ts";
+import { readBoard, statementOf } from "../../graders/designs/index.ts";
 import {
   askedSetup,
   canSkip,
   type ChoiceQuestion,
   choiceQuestions,
+  dataToState,
   gradeNow,
   isWhy,
   itemOptions,
@@ -94,8 +95,14 @@ function directions({ session, sheet }: Round, open: OpenProbe, ask: string): st
         itemOptions(asked).map(({ text }) => text),
       ),
     );
-  if (item?.kind === "clarify" && isOpenPoint(item))
+  if (dataToState(item) !== undefined)
     return `Ask as a deep dive, and suggest nothing: ${ask}\nDraw their statement with exactly the values and conditions that they give, even wrong ones. ${GIVING_UP}`;
+  if (asked !== undefined && item?.says.rule === "ask-provider-action")
+    return `Not on the board yet: ${ask}\nDraw their action alone as one of \`changes\`: ${itemOptions(
+      asked,
+    )
+      .map(({ text }) => text)
+      .join("; ")}. ${GIVING_UP}`;
   const ofItem = item?.kind === "failure" ? "weakness" : "silence";
   switch (item === undefined ? probe.topic : ofItem) {
     case "estimate":

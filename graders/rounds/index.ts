@@ -107,7 +107,7 @@ export { unfinishedMessage } from "./design/notation/unfinished-message.ts";
 export { transcriptOf } from "./design/report/transcript.ts";
 export { usualQuestions } from "./design/interviewer/usual-questions.ts";
 export { askedSetup, setupClockEvents } from "./design/challenges/setup-question.ts";
-export { asksForStatement } from "./design/challenges/statement-question.ts";
+export { dataToState } from "./design/challenges/statement-question.ts";
 export { isAboutRight, unaskedSilence } from "./design/interviewer/next-probe.ts";
 
 export { weakPoints } from "./design/probes/weak-points.ts";

@@ -2,6 +2,7 @@ import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, test } from "vitest";
 import { shortenerSheet } from "../../../graders/fixtures/round-sheets.ts";
+import { UNSTATED_HOLD, WRONG_HOLD } from "../../../graders/fixtures/ticket-interview.ts";
 import { type FriendResult, termsOf } from "../../../graders/rounds/index.ts";
 import { createContext } from "../../context.ts";
 import { awkwardFolder, runCli } from "../../dev/e2e/run-cli.ts";
@@ -10,12 +11,12 @@ import { beginDesignRound } from "../rounds/design/design-round.ts";
 
 const SETUP = { system: "url-shortener", level: "mid", minutes: 45 } as const;
 
-async function endedRound() {
+async function endedRound(system: string = SETUP.system, text = shortenerSheet()) {
   const workspace = testWorkspace();
   const { rounds, files } = workspace;
-  const { id } = await rounds.start({ ...SETUP, role: "friend" });
+  const { id } = await rounds.start({ ...SETUP, system, role: "friend" });
   const { sheetPath: path, events } = await rounds.read({ id });
-  await files.write({ path, text: shortenerSheet(), base: await files.read({ path }) });
+  await files.write({ path, text, base: await files.read({ path }) });
   await rounds.log({ id, position: 1, events: [{ kind: "done", at: 40 * 60_000 }] });
   await rounds.finish({ id });
   const result: FriendResult = {
@@ -45,6 +46,18 @@ test("a friend's result is stored with its round, and shows in its report and on
   expect(report).not.toMatch(/To practice: Sizes|(?<!\\)<img|^# no heading/m);
   const { stdout } = await runCli(name, ["status", "--skill", "queues"]);
   expect(stdout).toContain("Why a queue?");
+});
+
+test("an open test can be completed after the interview, and the recorded result stays", async () => {
+  const { rounds, id, dir, name } = await endedRound("ticket-booking", UNSTATED_HOLD);
+  const recorded = await rounds.report({ id });
+  expect(recorded.grade.challenges?.[0]?.state).toBe("not-tested");
+  expect(recorded.grade.verdict?.isMet).toBe(true);
+  const file = join(dir, "worksheet.md");
+  const completed = UNSTATED_HOLD.replace("write seats only if status is unchanged", WRONG_HOLD);
+  writeFileSync(file, completed.replace("policy:", "start: seats(status = 'free')\n\n$&"));
+  expect((await runCli(name, ["worksheet", "grade", file])).stdout).toContain("Ben overwrote");
+  expect(await rounds.report({ id })).toEqual(recorded);
 });
 
 test("a result for another round is refused, and a damaged one is as good as none", async () => {

@@ -24,7 +24,7 @@ export function designText(
       .split("\n")
       .map((line, at) => labelOf(first + at) + line)
       .join("\n");
-  const { rows, slots } = parseWorksheet(sheet);
+  const { rows, slots, design } = parseWorksheet(sheet);
   const { table, diagrams } = readBoard(sheet);
   const figures = [...rows.values()].filter(({ answer, how }) => answer + how !== "");
   const boxes = table
@@ -50,6 +50,7 @@ export function designText(
     ),
     boxes.join("\n"),
     policy !== "" && `policy: ${policy}`,
+    design?.setup?.map(({ line, text }) => labeled(text, line)).join("\n"),
     ...diagrams
       .filter(({ steps }) => steps.length > 0)
       .map(({ id, name, isJob, fences }) =>

@@ -1,7 +1,7 @@
 import { type Diagram, readBoard } from "../../../../graders/designs/index.ts";
 import {
   askedSetup,
-  asksForStatement,
+  dataToState,
   interviewerOf,
   numberedSteps,
   type OpenEntry,
@@ -27,6 +27,8 @@ const CHANGES = `To change your design, type a line like one of these. <request>
   box Files: object                    add a box of that kind
   DB: 4 shards, 3 replicas, partition key noteId
   policy: timeout=1s                   a setting for all calls
+  start: notes(state = 'new')          how a row starts in a test
+  let :author = :userId                what a name means
   explain: ...                         words for what you have not drawn`;
 
 /** The run that the open challenge is about, and the numbered steps of its request. */
@@ -57,8 +59,8 @@ export function changeDirections(open: OpenEntry): string {
   if (item.kind === "partitionKey" || item.says.rule === "ask-partition-keys")
     return `Type a line like "${item.place.box ?? "DB"}: partition key noteId".`;
   if (askedSetup(open) !== undefined) return "Type its value, with a text in single quotes.";
-  if (asksForStatement(item))
-    return `Type it on one line: SQL, a Redis command, or words like "update notes set body to :body where id = :noteId". It replaces the marked step. ${more}`;
+  if (dataToState(item) !== undefined)
+    return `Type it on one line: SQL, a Redis command, or words like "update notes set body to :body where id = :noteId". ${more}`;
   const { diagram, step } = stepInQuestion(open);
   if (item.says.rule === "gateway-reaches-store")
     return `If it does, type "box ${step?.from}: service". ${more}`;

@@ -26,7 +26,7 @@ function blockMarkdown(block: Block): string {
 
 /** Escapes the candidate's text, so that it cannot produce HTML, links or emphasis. */
 export function escapeMarkdown(text: string): string {
-  return withoutControls(text).replace(/`[\w .*/+()-]+`|[<*`[\\]/g, (it) =>
+  return withoutControls(text).replace(/`[\w .:'=*/+()-]+`|[<*`[\\]/g, (it) =>
     it.length > 1 ? it : `\\${it}`,
   );
 }

@@ -65,7 +65,7 @@ export const Dictation = z.strictObject({
   boxes: listOf(z.preprocess(withOwnFieldNames, DictatedBox)),
   paths: listOf(DictatedPath),
   changes: listOf(z.strictObject({ line: Line, quote })).describe(
-    "For the open challenge: `3: <what step 3 does>`, `after 3: API -> DB: read notes`, `remove 3`, `move 3 to 2`, `explain: <words>`, `as drawn`",
+    "For the open challenge: `3: <what step 3 does>`, `after 3: API -> DB: read notes`, `remove 3`, `move 3 to 2`, `explain: <words>`, `as drawn`, `start: notes(state = 'new')`",
   ),
   estimates: listOf(z.strictObject({ id: Name, figure: Line, quote })),
   parts: listOf(DictatedPart).describe(

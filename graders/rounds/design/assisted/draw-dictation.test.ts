@@ -35,6 +35,7 @@ test.each([...findSystems(PACKAGE_ROOT).keys()])(
       });
     const [ours, blank] = [render("answers"), roundSheet(system, render("candidate"))];
     const session = newSession({}, system);
+    session.apply({ at: 0, kind: "handover", to: "assistant" });
     session.apply({ at: 0, kind: "turn", speaker: "candidate", text: quote });
     const { boxes, table, diagrams } = readBoard(ours);
     const readable = withReadableLabels(system, ours);
@@ -65,6 +66,7 @@ test.each([...findSystems(PACKAGE_ROOT).keys()])(
         })),
         ...(writtenPolicy(ours) ? [{ part: "policy", quote, text: writtenPolicy(ours) }] : []),
       ],
+      changes: parseWorksheet(ours).design?.setup?.map(({ text }) => ({ line: text, quote })),
       answers: taskQuestions(session, blank).map(({ id }) => ({
         question: id,
         quote,

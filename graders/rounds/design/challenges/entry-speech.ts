@@ -1,6 +1,7 @@
 import { withFigures } from "../../../designs/problem/with-figures.ts";
 import type { AgendaEntry } from "../../../designs/advice/agenda/agenda.ts";
 import type { OpenItem } from "../../../designs/advice/agenda/open-items.ts";
+import { isOpenPoint } from "../../../designs/advice/agenda/open-points.ts";
 import { leftToExplain } from "../../../designs/advice/basis/left-to-explain.ts";
 import { techniqueUsed } from "../../../designs/judge/challenges/technique-used.ts";
 import { inOwnWords } from "../../../designs/judge/verdict/in-own-words.ts";
@@ -14,10 +15,11 @@ import type { Session } from "../session.ts";
 import { type Blocker, blockerOf } from "./blocker.ts";
 import { questionIn } from "./item-options.ts";
 import { definitionOf } from "./open-entry.ts";
-import { asksForStatement, statementQuestion } from "./statement-question.ts";
+import { runQuestion } from "./statement-question.ts";
 
 /** What the interviewer says about an item: what breaks or is unknown, but never the fix. */
-export function itemSpeech({ blueprint, subject }: OwnDesign, item: OpenItem): string {
+export function itemSpeech(design: OwnDesign, item: OpenItem): string {
+  const { blueprint, subject } = design;
   const {
     failure,
     place: { box, arrow },
@@ -32,7 +34,7 @@ export function itemSpeech({ blueprint, subject }: OwnDesign, item: OpenItem): s
   const isKeyMissing = item.kind === "partitionKey" && item.says.rule !== "shard-key-unknown";
   if (isKeyMissing || item.says.rule === "ask-partition-keys")
     return `What is the partition key of ${box ?? "each store"}?`;
-  if (asksForStatement(item)) return statementQuestion(blueprint, item.line);
+  if (isOpenPoint(item)) return runQuestion(design, item, ask);
   switch (item.kind) {
     case "failure":
       return `${broken} What would you change?`;
@@ -49,7 +51,6 @@ export function itemSpeech({ blueprint, subject }: OwnDesign, item: OpenItem): s
     case "choose": {
       const { assumes } = item.question;
       if (item.answerBy === "newStep") return `${broken ?? ask} Which step handles that?`;
-      if (item.says.rule === "ask-start-value") return ask;
       const route = blueprint.routes.find(({ steps }) =>
         steps.some(({ line }) => line === item.line),
       );

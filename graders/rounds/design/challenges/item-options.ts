@@ -1,6 +1,7 @@
 import { type OpenQuestion, withEdits } from "../../../designs/model/open-question.ts";
 import { askAgain } from "../../../designs/advice/agenda/ask-again.ts";
 import type { OpenItem } from "../../../designs/advice/agenda/open-items.ts";
+import { isOpenPoint } from "../../../designs/advice/agenda/open-points.ts";
 import { tickAnswer } from "../../../editor/edit/tick-answer.ts";
 import { LETTERS } from "../../../designs/problem/option-letters.ts";
 import type { OpenEntry } from "./open-entry.ts";
@@ -29,7 +30,7 @@ export function itemOptions({ design: { text, blueprint }, item }: OpenEntry): I
   const question = isTyped ? undefined : (questionIn(item) ?? askAgain(blueprint, text, item));
   return (question?.choices ?? []).map(({ answer, meaning, edits }) => ({
     text:
-      question?.kind === "rule"
+      question?.kind === "rule" && !(item && isOpenPoint(item))
         ? meaning || answer.replace(/^\w+=/, "")
         : `\`${answer}\` ${meaning}`.trim(),
     choose: () => withEdits(text, edits),

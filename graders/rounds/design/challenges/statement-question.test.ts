@@ -67,6 +67,8 @@ test.each([
   [[RIGHT_HOLD, "'free'"], "passed"],
   [[RIGHT_HOLD, "free"], "passed"],
   [[RIGHT_HOLD, "a"], "passed"],
+  [[RIGHT_HOLD, "hmm", "status = 'free'"], "passed"],
+  [[RIGHT_HOLD, "'sold'", "start: seats(status = 'free')"], "passed"],
   [[RIGHT_HOLD, "start: seats(status = 'free')"], "passed"],
   [[RIGHT_HOLD.replace("= :holdId", "= :mine"), "hint", "holdId", "hint", "1"], "passed"],
   [[WRONG_HOLD, "1", `3: ${RIGHT_HOLD}`], "failed"],
@@ -77,14 +79,29 @@ test.each([
   expect(session.hints).toBe(Number(lines[0] === "hint"));
 });
 
-test("a corrected starting row is no fix", async () => {
-  const wrong = sheetOf(await deepDive(RIGHT_HOLD, "'sold'"));
-  const sheet = wrong.replace("start: seats(status = 'sold')", "start: seats(status = 'free')");
-  expect(sheet).not.toBe(wrong);
-  expect(statesOf(await deepDive(RIGHT_HOLD, "'sold'", [0, { sheet }]))).toEqual([
-    "passed",
-    "passed",
-  ]);
+test("a statement keeps the other operations of its step, and its timeout", async () => {
+  const sheet = UNSTATED_HOLD.replace("is unchanged", "$&, with a timeout of 2s + read venues");
+  expect(sheetOf(await deepDive([0, { sheet }], RIGHT_HOLD))).toContain(
+    `Booking DB: ${RIGHT_HOLD}, with a timeout of 2s + read venues\n`,
+  );
+});
+
+test("a statement that is given before its challenge comes up counts toward the first design", async () => {
+  const [sell = ""] = /update seats set status = 'sold'.*/.exec(UNSTATED_HOLD) ?? [];
+  const session = newSession({ level: "mid" }, system);
+  session.apply({ at: 0, kind: "section", id: "deepDive" });
+  const sheet = UNSTATED_HOLD.replace(sell, "write seats only if a condition holds");
+  const lines = [RIGHT_HOLD, "1", `buy 5: ${sell}`].map((line): Line => [0, line]);
+  await type(session, lines, { sheet });
+  expect(session.open?.probe.entry).toBe("sameSeat");
+  expect(scoreRound(session, sheetOf(session)).first?.design.challenges[1]?.state).toBe("passed");
+});
+
+test("a provider's action can be typed, and its step keeps its idempotency key", async () => {
+  const sheet = UNSTATED_HOLD.replace("Provider: authorize", "Provider: call");
+  const session = await deepDive([0, { sheet }], RIGHT_HOLD, "1", "ready", "authorize");
+  expect(sheetOf(session)).toContain("Booking service->>Provider: authorize [key=row, timeout=2s]");
+  expect(sheetOf(session)).not.toContain("Provider: call");
 });
 
 test("a wrong statement is reported as a failure, with its run", async () => {

@@ -99,6 +99,7 @@ export async function conductSession(session: Session, ports: SessionPorts): Pro
     const before = session.events.length;
     for (const event of interviewer.hear(session, command, ports.sheet(), at)) emit(event, at);
     if (session.events.length === before) ports.idle(command);
+    for (const event of setupClockEvents(session, ports.sheet())) emit(event, at);
   }
 }
 

@@ -17,7 +17,7 @@ import { type OwnDesign, ownDesign } from "../own-design.ts";
 import { sentences } from "../probes/spoken-words.ts";
 import type { Session } from "../session.ts";
 import type { SheetView } from "../sheet-view.ts";
-import { readSetupAnswer } from "./read-setup-answer.ts";
+import { readRunAnswer } from "./read-run-answer.ts";
 import { type DesignChange, readStepChange } from "./read-step-change.ts";
 
 const CELL_FORMS = [
@@ -59,7 +59,7 @@ export function readChange(
     };
   const asListed = listed.text === sheet.text ? open : (openEntry(session, listed) ?? open);
   return (
-    readSetupAnswer(open, line) ??
+    readRunAnswer(open, line) ??
     readBoxChange(design.text, head || item?.place.box, withUnit(rest, item)) ??
     readStepChange(open, line, stepInQuestion(asListed).diagram?.id)
   );

@@ -1,3 +1,4 @@
+import type { OpenItem } from "../../../designs/advice/agenda/open-items.ts";
 import { addJob, removeStep } from "../../../editor/edit/edit-steps.ts";
 import {
   diagramNow,
@@ -12,10 +13,11 @@ import { type LinePlace, lineText } from "../../../editor/line/step-line.ts";
 import { swapSteps } from "../../../editor/trace/move-step.ts";
 import { meaningfulWords } from "../../../designs/text/filler-words.ts";
 import { type OpenEntry, stepInQuestion } from "../challenges/open-entry.ts";
-import { asksForStatement } from "../challenges/statement-question.ts";
+import { dataToState } from "../challenges/statement-question.ts";
 import type { OwnDesign } from "../own-design.ts";
 import { sentences } from "../probes/spoken-words.ts";
 import { clauseNames, namedClauseOptions } from "./clause-menu.ts";
+import { withRestOfStep } from "./with-rest-of-step.ts";
 
 /** How a line was read. */
 export interface DesignChange {
@@ -28,7 +30,8 @@ export interface DesignChange {
 const NUMBERED = /^(?:(after|before) )?(?:step )?(\d+): *(.+)/i;
 const REARRANGING = /^(?:remove (\d+)|move (\d+) to (\d+))$/i;
 /** The start of a statement. If one is asked for, kata says why it cannot read such a line, rather than keep it as a note. */
-const STATEMENT = /^(?:update|insert|delete|select|set|write|read) /i;
+const STATEMENT =
+  /^(?:update|insert|upsert|delete|select|write|read|set|setnx|get|del|incr|decr) /i;
 /** Matches a ratio such as `100:1 reads to writes`, which is not a step number. */
 const RATIO = /^\d+:\d/;
 
@@ -67,13 +70,14 @@ export function readStepChange(
     const askedLine = named === undefined ? stepInQuestion(open).step?.line : undefined;
     const asked = diagram.steps.find((it) => it.line === askedLine);
     if (asked === undefined) return undefined;
-    const isStatement = asksForStatement(item) && STATEMENT.test(typed);
-    return isStatement ? applied(typed, placeAt(asked)) : barePhrase(typed, placeAt(asked));
+    return givenStatement(item, typed, placeAt(asked), asked) ?? barePhrase(typed, placeAt(asked));
   }
   const step = diagram.steps[index];
   if (step === undefined) return { reading: `There is no step ${index + 1}.` };
   if (words !== undefined)
-    return applied(words, placeAt(side === undefined ? step : index + Number(/after/i.test(side))));
+    return side === undefined
+      ? (givenStatement(item, words, placeAt(step), step) ?? applied(words, placeAt(step)))
+      : applied(words, placeAt(index + Number(/after/i.test(side))));
   if (moved !== undefined) return withStepMoved(placeAt(step), index, Number(target) - 1);
   return {
     text: removeStep(design.text, step),
@@ -108,6 +112,21 @@ function linePlace(
 
 function stepText(place: LinePlace, { from, to }: BoardStep): string {
   return `${from} -> ${to}: ${lineText(place)}`;
+}
+
+/** Applies the statement that the item asks for. Undefined if the line is no statement, or is for another step. */
+function givenStatement(
+  item: OpenItem | undefined,
+  typed: string,
+  place: LinePlace,
+  step: BoardStep,
+): DesignChange | undefined {
+  const data = dataToState(item);
+  if (data === undefined || item?.line !== step.line || !STATEMENT.test(typed)) return undefined;
+  const change = applied(withRestOfStep(typed, data, place, step), place);
+  if (change.text !== undefined) return change;
+  const { result, notes } = applyLine(typed, place);
+  return result === undefined ? { reading: refusalText(notes) } : applied(typed, place);
 }
 
 /** Applies a phrase typed without a step number, but only if all of its words are understood. */
