@@ -54,18 +54,25 @@ export function mistakeIn(
   return scene && { ...overwrite, scene, shouldSucceed: false };
 }
 
-/** The first write by another actor to something that a winning call has written. */
+/**
+ * The first write that overwrites a winning call's. Another request of a later winner counts too, as when Ana's
+ * purchase overwrites the hold of Ben, who then buys the seat as well.
+ */
 function firstOverwrite(
   scenes: readonly Scene[],
   ofWinners: readonly Scene[],
 ): Pick<Mistake, "scene" | "overwrites"> | undefined {
-  const writers = new Map<string, string>();
+  const winners = new Set(ofWinners.map(({ actor }) => actor));
+  const lastWrites = new Map<string, Scene>();
   for (const scene of scenes)
     for (const id of scene.changed) {
-      const writer = writers.get(id);
-      if (writer !== undefined && writer !== scene.actor && scene.before.has(id))
-        return { scene, overwrites: writer };
-      if (ofWinners.includes(scene)) writers.set(id, scene.actor);
+      const last = lastWrites.get(id);
+      lastWrites.set(id, scene);
+      if (last === undefined || last.actor === scene.actor || !scene.before.has(id)) continue;
+      const isOtherRequest = last.event.process?.program !== scene.event.process?.program;
+      const takesFromWinner = isOtherRequest && ofWinners.includes(scene) && winners.has(last.actor);
+      if (ofWinners.includes(last) || takesFromWinner)
+        return { scene, overwrites: last.actor };
     }
   return undefined;
 }

@@ -127,6 +127,17 @@ test("a job's write can be the first wrong step, and its idle runs are left out"
   });
 });
 
+test("a sale of another fan's fresh hold is the first wrong step, although that fan buys it later", () => {
+  const check = `API->>DB: SELECT holder FROM seats WHERE ${SEAT}, and stop unless holder = :userId`;
+  const sale = `API->>DB: UPDATE seats SET status = 'sold' WHERE ${SEAT} AND held_until > now()`;
+  const runs = runsOf({ buy: `${check}\n${paidWith(sale)}` }, "holdEnds");
+  const firstSales = runs.map(({ steps }) => steps.findIndex(({ after }) => after[0]?.[0] === "sold"));
+  const byAna = runs.filter((run, at) => run.steps[firstSales[at]!]?.actor === "Ana");
+  expect(byAna).not.toEqual([]);
+  for (const run of byAna)
+    expect(run.wrong).toMatchObject({ index: firstSales[runs.indexOf(run)], overwrites: "Ben" });
+});
+
 test("a refusal marks the comparison that turned the fan away", () => {
   const [run] = runsOf(
     { reserve: HOLD.replace("< now()", "< now() - interval '1 hour'") },
