@@ -96,6 +96,7 @@ function checksOf({ design, operations }: System): string[] {
     ...Object.keys(design?.requests ?? {}).map((id) => `request.${id}`),
     ...Object.keys(allQuestions(design)).map((id) => `question.${id}`),
     ...Object.keys(design?.incidents ?? {}).map((id) => `incident.${id}`),
+    ...(design?.challenges ?? []).flatMap(({ id, scenarios }) => (scenarios ? `run.${id}` : [])),
     ...operations.map(({ id }) => `api.${id}`),
   ];
 }

@@ -95,7 +95,7 @@ describe.each([...findSystems(PACKAGE_ROOT)])("%s", (slug, file) => {
       /^(?:timeout|route,salted)/.test(pair.join()) || pair.join() === ALSO_UNASKED[slug];
     let sheet = ours
       .map((line) =>
-        MESSAGE.test(line)
+        MESSAGE.test(line) && line.includes("[")
           ? withMessage(line, ({ parts, comment }) => ({
               comment,
               parts: parts.map(({ words, pairs }) => ({ words, pairs: pairs?.filter(isUnasked) })),
