@@ -5,12 +5,12 @@ import {
   RIGHT_HOLD,
   UNSTATED_HOLD,
   WRONG_HOLD,
-} from "../../../../graders/fixtures/ticket-interview.ts";
-import { scoreRound } from "../../../../graders/rounds/index.ts";
-import { click } from "../fixtures/render-board.tsx";
-import { openChallenge, textOf, typeStep } from "../fixtures/render-review.tsx";
-import { renderRound } from "../fixtures/render-round.tsx";
-import type { LiveRound } from "./live-round.ts";
+} from "../../../graders/fixtures/ticket-interview.ts";
+import { scoreRound } from "../../../graders/rounds/index.ts";
+import { click } from "./fixtures/render-board.tsx";
+import { openChallenge, textOf, typeStep } from "./fixtures/render-review.tsx";
+import { renderRound } from "./fixtures/render-round.tsx";
+import type { LiveRound } from "./interview/live-round.ts";
 
 /** Opens the editor at the step that holds a seat, once the interviewer has asked for its statement. */
 async function stating(sheet: string): Promise<LiveRound> {
