@@ -4,7 +4,7 @@ export { operationText, withOperationText } from "./edit/edit-operation.ts";
 export { listRequests } from "./edit/list-requests.ts";
 export { addTypedData } from "./edit/add-typed-data.ts";
 export { plainArrowsOf, rowsIn } from "./edit/board-contents.ts";
-export { gistOf, stepWords } from "./edit/step-words.ts";
+export { gistOf, stepFacts, stepWords } from "./edit/step-words.ts";
 export {
   addBox,
   freeName,
@@ -75,7 +75,12 @@ export {
   optionsOf,
 } from "./build/clause-options.ts";
 export { type Clause, CLAUSES } from "./build/clause-table.ts";
-export { setCheck, setCommand, setProviderAction, setValues } from "./build/change-statement.ts";
+export {
+  setCheck,
+  setCommand,
+  setProviderAction,
+  setValues,
+} from "./build/change-statement.ts";
 export {
   argumentChoices,
   firstKey,

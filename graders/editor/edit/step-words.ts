@@ -2,6 +2,7 @@ import { PROVIDER_ACTIONS } from "../../designs/model/run.ts";
 import type { BoardStep } from "../../designs/syntax/board/read-board.ts";
 import type { ReadPart } from "../../designs/syntax/reader/reading.ts";
 import { printPart } from "../../designs/syntax/writer/print-step.ts";
+import { takeValues } from "../../designs/syntax/writer/print-values.ts";
 import { splitLabel } from "../../designs/syntax/reader/split-label.ts";
 import { unescaped } from "../../designs/syntax/reader/unescaped.ts";
 import { isAccess } from "../../designs/syntax/reader/verb-table.ts";
@@ -46,6 +47,22 @@ export function stepWords(step: BoardStep): StepWords {
 export function gistOf(step: BoardStep): string {
   const { words, comment } = stepWords(step);
   return words || comment;
+}
+
+/** What a step says besides its `words`: each statement's values and check as written, and the other attributes. */
+export function stepFacts(step: BoardStep): Pick<StepWords, "pairs"> & { statements: string[] } {
+  const statements: string[] = [];
+  const pairs = step.reading.parts.flatMap((part) => {
+    const { verb, statement, check } = part;
+    const left = attributesBeside(ownCodeOf(step, part), part);
+    const values = takeValues(verb, left, "clause", statement).join(" ");
+    // A condition already says what this guard names.
+    if (values !== "" && statement && attributesOf(statement).guard === "state")
+      for (const name of ["guard", "column"]) left.delete(name);
+    statements.push([values, check].filter(Boolean).join(", "));
+    return [...left];
+  });
+  return { statements: statements.filter(Boolean), pairs };
 }
 
 /** The action that a provider's call starts with, or "". */

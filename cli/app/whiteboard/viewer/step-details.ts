@@ -6,7 +6,7 @@ import {
   stepPhrase,
   unescaped,
 } from "../../../../graders/designs/index.ts";
-import { gistOf, stepWords } from "../../../../graders/editor/index.ts";
+import { gistOf, stepFacts, stepWords } from "../../../../graders/editor/index.ts";
 
 /** A step's details, other than its two boxes and its operation, in plain words. */
 export interface StepDetails {
@@ -32,15 +32,19 @@ export function detailsOf(
   step: BoardStep,
   shown: Attributes = "all",
 ): StepDetails {
-  const { pairs, comment } = stepWords(step);
+  const { comment } = stepWords(step);
+  const { statements, pairs } = stepFacts(step);
   const reply = steps.findLastIndex(({ isReply, to }) => isReply && to === steps[0]?.from);
   const isAfterReply = reply >= 0 && steps.indexOf(step) > reply;
   const wait = isAfterReply ? "after the reply" : step.arrow === "open" ? "not waited for" : [];
-  const attributes = pairs.flatMap(([name, value]) => attributeLabel(name, value) ?? []);
+  const attributes = [
+    ...statements.map(upperFirst),
+    ...pairs.flatMap(([name, value]) => attributeLabel(name, value) ?? []),
+  ];
   const remarks = [comment, ...step.notes.split("; ")]
     .map((it) => unescaped(it).trim())
     .filter((it) => it !== "" && it !== gistOf(step))
-    .map((it) => it.charAt(0).toUpperCase() + it.slice(1));
+    .map(upperFirst);
   const hasAttributes = shown === "all" || (shown === "unlessNoted" && remarks.length === 0);
   return {
     timing: [...new Set([...step.frames.map((it) => conditionOf(it, steps)), wait].flat())],
@@ -72,5 +76,9 @@ function conditionOf(
 function attributeLabel(name: string, value: string): string | undefined {
   const phrase = stepPhrase("", "", { [name]: value });
   if (phrase.includes("[")) return undefined;
-  return phrase.charAt(0).toUpperCase() + phrase.slice(1).replace(value, spacedDuration);
+  return upperFirst(phrase.replace(value, spacedDuration));
+}
+
+function upperFirst(text: string): string {
+  return text.charAt(0).toUpperCase() + text.slice(1);
 }
