@@ -118,3 +118,12 @@ test("a check in a note moves, is wrapped and is deleted with its step", () => {
     write,
   ]);
 });
+
+test("each way to handle two writes at once has its own caption", () => {
+  const { place, own } = start().step("write", "seats", "DB");
+  const guard = build.clausesFor(own.part).find(({ attribute }) => attribute === "guard")!;
+  const offered = build.optionsOf(guard, own.part, place).filter((it) => !it.needsStatement);
+  const captions = offered.map(({ meaning }) => meaning);
+  expect(captions.length).toBeGreaterThan(3);
+  expect(captions).toEqual([...new Set(captions)]);
+});

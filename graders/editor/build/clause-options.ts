@@ -32,8 +32,10 @@ const AMOUNTS: Readonly<Record<string, readonly string[]>> = {
   percent: ["10%", "20%", "50%"],
 };
 
-/** Explanations of options, keyed by `attribute=value`, for values that the attribute's own `choices` do not explain. */
+/** Explanations of options, keyed by their attributes, where the attribute's own `choices` do not explain them. */
 const MEANINGS: Readonly<Record<string, string>> = {
+  "guard=unique mode=insert": "The write fails if a row with the same primary key exists",
+  "guard=unique column={column}": "No two rows can have the same value in that column",
   "id=counter": "One counter for all machines, such as auto-increment or a sequence",
   "miss=yes": "Runs only if the cache before it does not have the data",
   "async=yes": "The caller goes on at once",
@@ -94,7 +96,7 @@ export function optionsOf(clause: Clause, part: LinePart, place: LinePlace): Cla
       const value = phrase.pairs[0]?.[1] ?? "";
       return {
         text: phrase.text.replace(/^and /, "").replace(SLOT, "…"),
-        meaning: MEANINGS[`${attribute}=${value}`] ?? choices[value],
+        meaning: MEANINGS[phrase.pairs.map((it) => it.join("=")).join(" ")] ?? choices[value],
         needsStatement:
           attribute === "guard" &&
           part.verb !== "read" &&
