@@ -76,6 +76,7 @@ export {
 } from "./build/clause-options.ts";
 export { type Clause, CLAUSES } from "./build/clause-table.ts";
 export {
+  addRowKey,
   setCheck,
   setCommand,
   setProviderAction,

@@ -1,4 +1,4 @@
-import { findTable } from "../../designs/syntax/board/edit-tables.ts";
+import { findTable, writeTable } from "../../designs/syntax/board/edit-tables.ts";
 import { findBox, readBoard } from "../../designs/syntax/board/read-board.ts";
 import type { ReadPart } from "../../designs/syntax/reader/reading.ts";
 import { unescaped } from "../../designs/syntax/reader/unescaped.ts";
@@ -7,14 +7,19 @@ import { placedStatements, rangeOf, spliced } from "../../designs/syntax/writer/
 import { printPart } from "../../designs/syntax/writer/print-step.ts";
 import { type ValueClause, withValues } from "../../designs/syntax/writer/with-values.ts";
 import { withoutAttribute, withoutRange } from "../../designs/syntax/writer/without-attribute.ts";
-import { comparisonsIn, printTests, type Test } from "../../designs/syntax/writer/written-tests.ts";
+import {
+  type Comparison,
+  comparisonsIn,
+  printTests,
+  type Test,
+} from "../../designs/syntax/writer/written-tests.ts";
 import { isKeyName } from "../../designs/model/row-tests.ts";
 import { findName } from "../../designs/text/names.ts";
 import { actionIn, codeOf, RESULT_NAME } from "../edit/step-words.ts";
 import { withoutDerivedGuard } from "../line/add-clauses.ts";
 import { type AppliedLine, placeIn } from "../line/apply-line.ts";
 import { LabelEditor } from "../line/label-editor.ts";
-import { addColumn, columnsOf } from "../line/own-names.ts";
+import { addColumn, addPrimaryKey, columnsOf, keyOf } from "../line/own-names.ts";
 import {
   attributesFromBlock,
   type LinePart,
@@ -24,7 +29,7 @@ import {
 } from "../line/step-line.ts";
 import type { StepPlace } from "../line/write-label.ts";
 import { writeStep } from "./change-step.ts";
-import { isExecuted } from "./request-values.ts";
+import { isExecuted, rowKeyAt } from "./request-values.ts";
 import { hasOwnCode, slotsOf } from "./statement-slots.ts";
 
 /* Editor actions that change a statement's values, condition, check or Redis command. Its other text stays. */
@@ -34,7 +39,10 @@ const UNGUARDED = ["none", "check"];
 /** The guards that only name what a comparison states. */
 const NAMED_GUARDS = ["state", "version"];
 
-/** Replaces a statement's assignments or its condition. Adds any unknown column to the table's definition. */
+/**
+ * Replaces a statement's assignments or its condition. Adds any unknown column to the table's definition, and
+ * creates the table if the tests need it.
+ */
 export function setValues(
   place: StepPlace,
   clause: ValueClause,
@@ -58,14 +66,34 @@ export function setValues(
   );
 
   let { result, notes } = applied;
-  if (result === undefined || findTable(result.text, read.data) === undefined) return applied;
+  if (result === undefined || !(isExecuted(place) || findTable(result.text, read.data)))
+    return applied;
   const index = result.diagram.steps.indexOf(result.at);
   for (const name of columns.filter((it) => /^[\p{L}\p{N}_]+$/u.test(it))) {
     if (findName(columnsOf(result.text, read.data), name) !== undefined) continue;
-    result = placeIn(addColumn(result.text, read.data, name, false), result, index);
+    const text = findTable(result.text, read.data)
+      ? addColumn(result.text, read.data, name, false)
+      : writeTable(result.text, undefined, `${read.data}(${name})`)?.text;
+    if (text === undefined) continue;
+    result = placeIn(text, result, index);
     notes = [...notes, { rule: "new-column", params: { name, owner: read.data } }];
   }
   return { ...applied, result, notes };
+}
+
+/** Starts a clause with the comparisons that pick a row. Their columns become the key of a table that has none. */
+export function addRowKey(
+  place: StepPlace,
+  clause: ValueClause,
+  keys: readonly Comparison[],
+): AppliedLine {
+  const read = readPartAt(place);
+  const applied = setValues(place, clause, [...keys, ...slotsOf(place.at, read)[clause]]);
+  const { result } = applied;
+  if (result === undefined || keyOf(place.text, read.data) !== undefined) return applied;
+  const columns = rowKeyAt(place, read.data).map(({ column }) => column);
+  const text = addPrimaryKey(result.text, read.data, columns);
+  return { ...applied, result: placeIn(text, result, result.diagram.steps.indexOf(result.at)) };
 }
 
 /** Replaces the check after a statement, such as `stop if status = 'sold'`. Without tests, removes it. */

@@ -1,7 +1,6 @@
-import { findTable } from "../../designs/syntax/board/edit-tables.ts";
-import { isSameName, lastWord, singular } from "../../designs/text/names.ts";
+import { findName, isSameName, lastWord, singular } from "../../designs/text/names.ts";
 import { comparisonOf, type Comparison } from "../../designs/syntax/writer/written-tests.ts";
-import { columnsOf } from "../line/own-names.ts";
+import { columnsOf, keyOf } from "../line/own-names.ts";
 import { type LinePlace, readingAt } from "../line/step-line.ts";
 import type { StepPlace } from "../line/write-label.ts";
 
@@ -51,10 +50,15 @@ export function valuesReadBefore(place: StepPlace): NamedValue[] {
   return values;
 }
 
-/** The comparisons that pick a table's row, if each column of its key is named like an input: `seatID = :seatId`. */
+/**
+ * The comparisons that pick a table's row, if each column of its key is named like an input: `seatID = :seatId`.
+ * A table without a key is offered the inputs that identify a starting row.
+ */
 export function rowKeyAt(place: LinePlace, data: string): Comparison[] {
-  const { keys = [] } = findTable(place.text, data) ?? {};
-  const key = keys.find(({ kind }) => kind === "primary" || kind === "partition")?.columns ?? [];
+  const columns = columnsOf(place.text, data);
+  const { rowsFor = [] } = place.subject.task.scenarioSetup ?? {};
+  const usual = findName(columns, "id") ? ["id"] : rowsFor;
+  const key = keyOf(place.text, data) ?? usual.map((it) => findName(columns, it) ?? it);
   const inputs = inputsAt(place).filter(({ kind }) => kind === "single");
   const tests = key.flatMap((column) => {
     const name = isSameName(column, "id") ? `${singular(lastWord(data))} id` : column;

@@ -13,6 +13,24 @@ export function columnsOf(text: string, data: string): string[] {
   return findTable(text, data)?.columns.map(({ name }) => name) ?? [];
 }
 
+/** The columns of a table's primary key or partition key. Undefined if it has none. */
+export function keyOf(text: string, data: string): readonly string[] | undefined {
+  const { keys = [] } = findTable(text, data) ?? {};
+  return keys.find(({ kind }) => kind === "primary" || kind === "partition")?.columns;
+}
+
+/** States a table's primary key. Returns the text unchanged if no edit does that. */
+export function addPrimaryKey(text: string, data: string, columns: readonly string[]): string {
+  const table = findTable(text, data);
+  if (table === undefined) return text;
+  const definition = fenceBody(text, table.ownPlace).trimEnd();
+  for (const candidate of waysToAdd(definition, `primary key(${columns.join(", ")})`)) {
+    const sheet = writeTable(text, table.ownPlace, candidate)?.text ?? text;
+    if (keyOf(sheet, data)?.length === columns.length) return sheet;
+  }
+  return text;
+}
+
 /** The unique columns of all tables, with `rides.id` as `ride_id`. */
 export function storedIds(text: string): string[] {
   return tablesIn(text).flatMap((table) =>

@@ -1,6 +1,7 @@
 import { type ReactElement, type ReactNode } from "react";
 import { findBox, isSameName, unescaped } from "../../../../graders/designs/index.ts";
 import {
+  addRowKey,
   type AppliedLine,
   type Clause,
   clausesFor,
@@ -10,7 +11,6 @@ import {
   rowKeyAt,
   type Sentence,
   type SentencePart,
-  setValues,
   statusOf,
   type StepPlace,
 } from "../../../../graders/editor/index.ts";
@@ -94,8 +94,7 @@ function PartLines(props: Props & { part: SentencePart; at: number }): ReactElem
     const keys = rowKeyAt(place, part.data).filter((key) =>
       comparisonsIn(own[clause]).every((it) => !isSameName(it.column, key.column)),
     );
-    const add = (): void =>
-      onApply(setValues({ ...place, part: at }, clause, [...keys, ...own[clause]]));
+    const add = (): void => onApply(addRowKey({ ...place, part: at }, clause, keys));
     const text = clause === "set" ? keys.map((it) => it.text).join(", ") : printTests(keys);
     return (
       keys.length > 0 && (

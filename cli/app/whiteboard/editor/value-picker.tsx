@@ -31,6 +31,8 @@ interface Props {
 }
 
 const NOT_A_VALUE = "Type one value, or a column, “=” and one value.";
+const NOT_A_NAME = "Type one name, with only letters, digits and “_”.";
+const COLUMN_NAME = /^[\p{L}_][\p{L}\p{N}_]*$/u;
 
 /** Picks the column, the operator and the value of one assignment or comparison. The value completes it. */
 export function ValuePicker({ place, own, slot, onOpen, onApply }: Props): ReactElement {
@@ -84,6 +86,13 @@ export function ValuePicker({ place, own, slot, onOpen, onApply }: Props): React
     if (old?.column === name && old.operator !== sign)
       choose(pickedComparison(clause, name, sign, old.value), true);
   };
+  const nameColumn = (typed: string): string | undefined => {
+    if (!COLUMN_NAME.test(typed)) return NOT_A_NAME;
+    setColumn(typed);
+    return undefined;
+  };
+  // The table gets a new column together with its value.
+  const isNew = column !== "" && !columns.some((it) => isSameName(it, column));
   const titles = {
     set: "Set a column",
     where: "Only rows where …",
@@ -109,11 +118,20 @@ export function ValuePicker({ place, own, slot, onOpen, onApply }: Props): React
       )}
       <div className="editor-chips editor-row" role="group" aria-label="Column">
         <b>Column</b>
-        {columns.map((it) => (
+        {(isNew ? [...columns, column] : columns).map((it) => (
           <Chip key={it} isChosen={isSameName(it, column)} onClick={() => change(it, operator)}>
             {it}
           </Chip>
         ))}
+        {clause !== "check" && (
+          <Entry
+            key={`new ${column}`}
+            isFirst={column === ""}
+            label="New column"
+            placeholder="New column"
+            onEnter={nameColumn}
+          />
+        )}
       </div>
       {clause !== "set" && (
         <div className="editor-chips editor-row" role="group" aria-label="Operator">
@@ -128,7 +146,7 @@ export function ValuePicker({ place, own, slot, onOpen, onApply }: Props): React
       <div className="editor-chips editor-row" role="group" aria-label="Value">
         <b>Value</b>
         <Entry
-          isFirst
+          isFirst={column !== ""}
           label="Column and value"
           placeholder={column === "" ? "column = value" : "Type a value"}
           onEnter={chooseTyped}
