@@ -1,4 +1,5 @@
 import { chainOf, type Step, stepNameOf } from "../../model/design.ts";
+import type { ListingNode } from "../../model/listing.ts";
 import { failuresOf } from "../../advice/agenda/failures.ts";
 import { TECHNIQUES } from "../../judge/challenges/technique-table.ts";
 import { techniquesIn } from "../../judge/challenges/techniques-in.ts";
@@ -48,6 +49,7 @@ export function knownFixes(stage: StageScene, working: readonly FixScene[]): Kno
     ours: {
       id: fixId(kept.section),
       technique: addedTechnique(kept.judged, search),
+      providerActions: providerActionsOf(kept.judged),
       latencies: latenciesIn(kept.judged),
       faults: faultsOf(kept.judged).map(({ key }) => key),
     },
@@ -57,9 +59,14 @@ export function knownFixes(stage: StageScene, working: readonly FixScene[]): Kno
 /** Compares a design that solves a level with the listed fixes. */
 export function debriefOf(known: KnownFixes, criteria: Criteria, design: JudgedSheet): Debrief {
   const { ours } = known;
+  const technique = addedTechnique(design, known);
   return {
-    technique: addedTechnique(design, known),
+    technique,
     ourTechnique: ours.technique,
+    isSameTechnique:
+      technique !== undefined &&
+      technique.name === ours.technique?.name &&
+      providerActionsOf(design).join() === ours.providerActions.join(),
     sameAs: sameFix(known.listed, design)?.id,
     avoided: avoidedFaults(known, criteria, design),
     latencies: latenciesIn(design).flatMap(({ request, ms, isOverloaded }) => {
@@ -70,6 +77,17 @@ export function debriefOf(known: KnownFixes, criteria: Criteria, design: JudgedS
       return isNotable ? { label, ms, ourMs: our.ms } : [];
     }),
   };
+}
+
+/** The different actions that a design's requests ask of providers, sorted. */
+function providerActionsOf({ calculation }: JudgedSheet): string[] {
+  const actionsIn = (node: ListingNode): string[] => {
+    if (node.kind === "provider") return [node.action];
+    return node.kind === "block" ? node.branches.flatMap((it) => it.nodes.flatMap(actionsIn)) : [];
+  };
+  const { listings = [] } = calculation.blueprint.design.program ?? {};
+  const nodes = listings.flatMap((it) => (it.request === undefined ? [] : it.nodes));
+  return [...new Set(nodes.flatMap(actionsIn))].toSorted();
 }
 
 /** The one listed fix whose steps and attributes a design has. */

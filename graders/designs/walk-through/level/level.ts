@@ -104,6 +104,7 @@ export interface KnownFixes {
   readonly ours: {
     readonly id: string;
     readonly technique: TechniqueText | undefined;
+    readonly providerActions: readonly string[];
     readonly latencies: readonly RequestLatency[];
     readonly faults: readonly string[];
   };
@@ -114,6 +115,8 @@ export interface Debrief {
   /** The main technique that each fix adds, if kata recognizes one. */
   readonly technique: TechniqueText | undefined;
   readonly ourTechnique: TechniqueText | undefined;
+  /** Whether both fixes add that technique and ask the same of a provider. A refund is not an authorization. */
+  readonly isSameTechnique: boolean;
   /** The ID of the listed fix that has the same steps. */
   readonly sameAs: string | undefined;
   /** The failures that only the learner's design has. */

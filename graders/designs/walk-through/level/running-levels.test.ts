@@ -16,6 +16,7 @@ describe("two fans hold the same seat", () => {
     const { verdict } = edited("(status = 'free' or (status = 'held' and heldUntil < now()))");
     expect(verdict).toMatchObject({ isSolved: true, items: [] });
     expect(verdict.debrief?.technique?.name).toBe("conditional write");
+    expect(verdict.debrief?.isSameTechnique).toBe(true);
   });
 
   test("a row lock solves it too", () => {
@@ -42,6 +43,10 @@ describe("a hold expires during payment", () => {
 
   test.for(["holderID = :userId", "bookingID = :holdId"])("%s solves the level", (condition) => {
     expect(edited(condition).verdict).toMatchObject({ isSolved: true, items: [] });
+  });
+
+  test("a fix that charges and refunds is not our technique, which authorizes first", () => {
+    expect(edited("holderID = :userId").verdict.debrief?.isSameTechnique).toBe(false);
   });
 
   test("anybody's hold is not enough", () => {

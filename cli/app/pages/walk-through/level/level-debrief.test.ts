@@ -10,6 +10,7 @@ const technique = (name: string) => ({
 const ALIKE: Debrief = {
   technique: technique("A"),
   ourTechnique: technique("A"),
+  isSameTechnique: true,
   sameAs: undefined,
   avoided: [],
   latencies: [],

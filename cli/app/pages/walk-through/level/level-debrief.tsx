@@ -11,10 +11,9 @@ export function LevelDebrief({
   verdict,
   debrief,
 }: Pick<LevelProps, "stage" | "verdict"> & { readonly debrief: Debrief }): ReactElement {
-  const { technique, ourTechnique, sameAs } = debrief;
+  const { technique, isSameTechnique, sameAs } = debrief;
   const kept = keptFix(stage);
   const listed = stage.fixes.find(({ id }) => id === sameAs);
-  const isSameTechnique = technique !== undefined && technique.name === ourTechnique?.name;
   return (
     <div className="level-debrief">
       {technique && (
