@@ -52,12 +52,12 @@ test("a failed test shows its run and no fix, and after a fix the same order is 
   expect(textsOf("[data-deciding]")).toEqual(deciding);
   expect(textOf(".column-frame")).not.toMatch(/< now|conditional write/i);
 
-  click("Next run");
+  click("Next failure");
   expect(textOf(".evidence header")).toContain("Ana overwrote Ben’s write");
   click("Edit the statement");
   expect(textsOf(".challenge-card [data-deciding]")).toEqual(deciding);
   typeStep(HOLD.replace("API->>DB: ", ""));
-  expect(textOf(".evidence header")).toMatch(/The same order now passes.*Run 1 of 3/);
+  expect(textOf(".evidence header")).toMatch(/The same order now passes.*Scenario 1 of 3/);
   expect(outcomes().at(-1)).toEqual([
     "held",
     "ben",

@@ -48,7 +48,7 @@ test("a failing run shows each statement, its comparisons, the row, the reply an
 
 test("a run shows clock jumps, checks, jobs, a deleted row and the default stop", () => {
   const run = withSteps(
-    { result: { kind: "clock", seconds: 1200 } },
+    { result: { kind: "clock", seconds: 590 } },
     { actor: "Ana", request: "buy", result: { kind: "check", effect: "stops" } },
     { actor: "Sweeper", result: { kind: "changed", rows: 1 }, after: [null] },
     {
@@ -61,7 +61,7 @@ test("a run shows clock jumps, checks, jobs, a deleted row and the default stop"
   );
   expect(runLines(run, 80).slice(3, -1)).toEqual([
     "1. Clock, 12:20:00",
-    "   20 min later.",
+    "   9 min 50 s later.",
     "2. Ana, 12:20:00",
     "   The request stops.",
     "3. Sweeper (job), 12:20:00",
@@ -69,6 +69,19 @@ test("a run shows clock jumps, checks, jobs, a deleted row and the default stop"
     "   seats 14C: does not exist",
     "4. Ben, 12:20:00",
     "   0 rows changed. By default, the request stops here and rolls back.",
+  ]);
+});
+
+test("a row that flips back because a write is not committed yet says so", () => {
+  const [held, free] = [[["held"]], [["free"]]];
+  const run = withSteps(
+    { actor: "Ana", result: { kind: "changed", rows: 1 }, after: held },
+    { actor: "Ben", result: { kind: "waits", for: "Ana" }, after: free },
+    { actor: "Ana", result: { kind: "changed", rows: 1 }, after: held },
+    { actor: "Ben", result: { kind: "changed", rows: 0 }, after: held },
+  );
+  expect(runLines(run, 120).filter((it) => it.includes("uncommitted"))).toEqual([
+    "   Waits for Ana’s lock. The rows are as Ben sees them, without others’ uncommitted writes.",
   ]);
 });
 

@@ -15,6 +15,7 @@ import {
   rowsToList,
   rowTitle,
   runHeadline,
+  viewNote,
 } from "./run-words.ts";
 
 /** A line before it is wrapped. Its continuation is indented two columns further than its prefix. */
@@ -45,7 +46,7 @@ function stepLines(run: Run, step: RunStep, index: number, indent: string): Line
   const place = at && `line ${at.line}`;
   const heading = [actorText(step), time, place].filter(Boolean).join(", ");
   const outcome = [
-    sentences(resultText(step), step.stopsByDefault && DEFAULT_STOP),
+    sentences(resultText(step), step.stopsByDefault && DEFAULT_STOP, viewNote(run, index)),
     ...rowTexts(run, after, rowsToList(run, index)),
     told ? `${actor} is told “${told.text}”.` : "",
   ];

@@ -71,12 +71,34 @@ export function resultText({ result }: RunStep): string {
     case "provider":
       return PROVIDER_ACTIONS[result.action];
     case "clock":
-      return `${duration(1_000 * result.seconds)} later`;
+      return `${clockText(result.seconds)} later`;
     case "crash":
       return "The server crashes";
     case "done":
       return "";
   }
+}
+
+/** A time as a clock counts it: "9 min 50 s". */
+function clockText(seconds: number): string {
+  if (seconds < 60) return duration(1_000 * seconds);
+  const whole = Math.round(seconds);
+  const amounts = { h: whole / 3_600, min: (whole / 60) % 60, s: whole % 60 };
+  return Object.entries(amounts)
+    .flatMap(([unit, amount]) => (amount < 1 ? [] : `${Math.floor(amount)} ${unit}`))
+    .join(" ");
+}
+
+/** Says why a table's row differs from the previous actor's after a step that wrote nothing. Otherwise empty. */
+export function viewNote(run: Run, index: number): string {
+  const [previous, step] = [run.steps[index - 1], run.steps[index]];
+  if (previous === undefined || step === undefined) return "";
+  const { actor, result, after } = step;
+  const writes = result.kind === "changed" && result.rows > 0;
+  if (writes || actor === "" || actor === previous.actor) return "";
+  return differingRows(previous.after, after).some((at) => run.stored[at]?.table !== "")
+    ? `The rows are as ${actor} sees them, without others’ uncommitted writes.`
+    : "";
 }
 
 /** Who takes a step: a caller, a job or the clock. */

@@ -53,7 +53,7 @@ interface PagerProps {
 export function Pager({ pages, page, onTurn }: PagerProps): ReactElement {
   const at = pages.indexOf(page);
   const [previous, next] = [pages[at - 1], pages[at + 1]];
-  const noun = pages.every(({ kind }) => kind === "run") ? "Run" : "Test";
+  const noun = nounOf(pages);
   const labelOf = (direction: string): string => `${direction} ${noun.toLowerCase()}`;
   return (
     <span className="evidence-pager">
@@ -66,4 +66,11 @@ export function Pager({ pages, page, onTurn }: PagerProps): ReactElement {
       <IconButton icon="down" label={labelOf("Next")} onClick={next && (() => onTurn(next))} />
     </span>
   );
+}
+
+/** What the pager turns. A test that passes has one run for each scenario. */
+function nounOf(pages: readonly EvidencePage[]): string {
+  if (!pages.every((it) => it.kind === "run")) return "Test";
+  if (pages.every(({ run }) => run.wrong)) return "Failure";
+  return pages.some(({ run }) => run.wrong) ? "Run" : "Scenario";
 }

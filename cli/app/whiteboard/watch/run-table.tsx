@@ -10,6 +10,7 @@ import {
   rowsBefore,
   rowsToList,
   rowTitle,
+  viewNote,
 } from "../../../ui/worksheet/run-words.ts";
 import { Icon } from "../../controls/icon.tsx";
 import type { Player } from "./player.tsx";
@@ -111,6 +112,7 @@ function StepRow({ run, step, index, player }: StepProps): ReactElement {
   const isWrong = run.wrong?.index === index;
   const isCurrent = player.at === index;
   const hasCode = code.length > 0;
+  const note = viewNote(run, index);
   return (
     <tr
       data-tone={isWrong ? "bad" : undefined}
@@ -145,7 +147,8 @@ function StepRow({ run, step, index, player }: StepProps): ReactElement {
       />
       <td>
         {hasCode && <span>{resultText(step)}</span>}{" "}
-        {step.stopsByDefault && <span>{DEFAULT_STOP}</span>} <Reply actor={actor} told={told} />
+        {step.stopsByDefault && <span>{DEFAULT_STOP}</span>} {note && <span>{note} </span>}
+        <Reply actor={actor} told={told} />
       </td>
     </tr>
   );
