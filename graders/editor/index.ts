@@ -77,6 +77,7 @@ export {
 export { type Clause, CLAUSES } from "./build/clause-table.ts";
 export {
   addRowKey,
+  setTests,
   setCheck,
   setCommand,
   setProviderAction,
@@ -91,6 +92,7 @@ export {
   SET_CONDITIONS,
   toggledKey,
 } from "./build/redis-choices.ts";
+export { switchJoint } from "./build/switch-joint.ts";
 export { inputsAt, isExecuted, rowKeyAt } from "./build/request-values.ts";
 export { ACTION_MEANINGS, CHECK_ACTIONS } from "./build/statement-slots.ts";
 export {

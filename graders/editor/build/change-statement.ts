@@ -31,6 +31,7 @@ import type { StepPlace } from "../line/write-label.ts";
 import { writeStep } from "./change-step.ts";
 import { isExecuted, rowKeyAt } from "./request-values.ts";
 import { hasOwnCode, slotsOf } from "./statement-slots.ts";
+import type { TestClause } from "./value-choices.ts";
 
 /* Editor actions that change a statement's values, condition, check or Redis command. Its other text stays. */
 
@@ -105,6 +106,17 @@ export function setCheck(place: StepPlace, action: string, tests: readonly Test[
   const end = placedStatements(rest)[0]?.wordsEnd ?? rest.length;
   const added = tests.length === 0 ? "" : `, and ${action} ${printTests(tests)}`;
   return writeStatement(place, spliced(rest, { start: end, end }, added));
+}
+
+/** Replaces the comparisons of any clause. A check keeps its action. */
+export function setTests(
+  place: StepPlace,
+  clause: TestClause,
+  tests: readonly Test[],
+): AppliedLine {
+  return clause === "check"
+    ? setCheck(place, slotsOf(place.at, readPartAt(place)).checkAction, tests)
+    : setValues(place, clause, tests);
 }
 
 /** Makes a statement a Redis command. The phrases that the command does not say itself stay. */

@@ -3,6 +3,7 @@ import {
   comparisonsIn,
   readSet,
   type SentencePart,
+  switchJoint,
   type Test,
   type TestClause,
 } from "../../../../graders/editor/index.ts";
@@ -16,23 +17,36 @@ interface Props {
   /** Whether an empty slot says what it adds. */
   readonly isSpelled: boolean;
   readonly slot: (own: OpenSlot, label: string, text?: ReactNode) => ReactElement;
+  readonly onChange: (clause: TestClause, tests: readonly Test[]) => void;
 }
 
 const ADD_LABELS = { set: "Set a column", where: "Add a condition", check: "Add to the check" };
 
 /** A statement's assignments, its condition or its check, with a slot for each comparison and one to add another. */
 export function TestSlots(props: Props & { clause: TestClause }): ReactNode {
-  const { own, part, slot, clause, isSpelled } = props;
+  const { own, part, slot, clause, isSpelled, onChange } = props;
   const tests: readonly Test[] = own[clause];
   const all = comparisonsIn(tests);
   const joined = (items: readonly Test[], joint: string, isAlone: boolean): ReactNode =>
     items.map((it, at) => (
       <Fragment key={at}>
-        {at > 0 && joint}
+        {at > 0 && clause !== "set" && (
+          <>
+            <button
+              type="button"
+              className="editor-slot"
+              data-empty
+              title={`Switch to “${joint === "and" ? "or" : "and"}”`}
+              onClick={() => onChange(clause, switchJoint(tests, it))}
+            >
+              {joint}
+            </button>{" "}
+          </>
+        )}
         {"joint" in it ? (
           <>
             {!isAlone && "( "}
-            {joined(it.tests, `${it.joint} `, false)}
+            {joined(it.tests, it.joint, false)}
             {!isAlone && ") "}
           </>
         ) : (
@@ -42,7 +56,7 @@ export function TestSlots(props: Props & { clause: TestClause }): ReactNode {
     ));
   return (
     <>
-      {joined(tests, clause === "set" ? "" : "and ", tests.length === 1)}
+      {joined(tests, "and", tests.length === 1)}
       {slot(
         { kind: clause, part },
         ADD_LABELS[clause],

@@ -36,6 +36,11 @@ test("thirteen clicks state a conditional hold", () => {
 
   click("<=", "where: status = 'held'", "Remove “status = 'held'”");
   expect(line()).toBe(`${start} and (status = 'free' or heldUntil <= now())`);
+
+  click("or");
+  expect(line()).toBe(`${start} and status = 'free' and heldUntil <= now()`);
+  click(screen.getAllByTitle("Switch to “or”").at(-1) as HTMLElement);
+  expect(line()).toBe(`${start} and (status = 'free' or heldUntil <= now())`);
 });
 
 test("a guard leads to its comparison, and a typed colon offers the inputs", () => {

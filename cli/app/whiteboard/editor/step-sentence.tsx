@@ -11,8 +11,11 @@ import {
   rowKeyAt,
   type Sentence,
   type SentencePart,
+  setTests,
   statusOf,
   type StepPlace,
+  type Test,
+  type TestClause,
 } from "../../../../graders/editor/index.ts";
 import { Icon } from "../../controls/icon.tsx";
 import { useWhiteboard } from "../state/whiteboard.ts";
@@ -86,7 +89,9 @@ function PartLines(props: Props & { part: SentencePart; at: number }): ReactElem
       {text}
     </Slot>
   );
-  const lines = { own, part: at, slot, isSpelled: isExecuted(place) };
+  const onChange = (clause: TestClause, tests: readonly Test[]): void =>
+    onApply(setTests({ ...place, part: at }, clause, tests));
+  const lines = { own, part: at, slot, onChange, isSpelled: isExecuted(place) };
   const hasColumns = !takesCommand;
   const hasWhere = hasColumns && WITH_WHERE.has(verb);
   /** One click names the row by the request's inputs. */

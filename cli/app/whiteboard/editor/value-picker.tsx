@@ -9,8 +9,7 @@ import {
   pickedComparison,
   rowKeyAt,
   type SentencePart,
-  setCheck,
-  setValues,
+  setTests,
   type StepPlace,
   type Test,
   typedComparison,
@@ -50,12 +49,7 @@ export function ValuePicker({ place, own, slot, onOpen, onApply }: Props): React
   const [operator, setOperator] = useState(old?.operator || "=");
 
   const store = (changed: readonly Test[], next?: OpenSlot): void =>
-    onApply(
-      clause === "check"
-        ? setCheck(place, own.checkAction, changed)
-        : setValues(place, clause, changed),
-      next,
-    );
+    onApply(setTests(place, clause, changed), next);
   const choose = (picked: Comparison, staysOpen: boolean): undefined => {
     const replaced =
       old ??
