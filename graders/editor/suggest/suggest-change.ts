@@ -34,6 +34,7 @@ import { blueprintFor } from "../../designs/judge/verdict/blueprint-for.ts";
 import type { Technique } from "../../designs/judge/challenges/technique-table.ts";
 import { attributeValue } from "../../designs/problem/attributes.ts";
 import { techniqueOfChange } from "./technique-of.ts";
+import { failsTest } from "./fails-test.ts";
 import { borrowedParts } from "./borrow-parts.ts";
 import {
   borrowedRoutes,
@@ -77,6 +78,7 @@ export function suggestChange(
     let changedSheet = withoutStaleAnswers(text, change.changedSheet);
     if (tried.has(changedSheet)) continue;
     tried.add(changedSheet);
+    if (failsTest(subject, changedSheet, item.findings[0]?.check)) continue;
     const goal = goalOf(subject, item, change);
     const whole = passesGate(readSheet(changedSheet).worksheet, goal);
     if (whole === undefined) continue;
