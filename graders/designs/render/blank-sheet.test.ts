@@ -20,6 +20,7 @@ test.for(ALL)("the sheet of %s is short, and has its task before the first blank
     "Functional requirements",
     "Non-functional requirements",
     "Out of scope",
+    ...(variant.system.design.scenarioSetup ? ["Requests that kata runs"] : []),
     "Load",
     "Data",
   ]);

@@ -49,8 +49,9 @@ test.for([...findSystems(PACKAGE_ROOT).keys()])(
     const ids = Object.keys({ ...system.estimates, ...system.assumptions }).filter((id) =>
       /[A-Z]/.test(id),
     );
+    // A request's input, such as `:holdTime`, is a name that the page shows too.
     const terminal = new RegExp(
-      String.raw`kata worksheet|--reveal|\[x\]|line \d|^(?:api|dataModel)\.|\b(?:${ids.join("|")})\b`,
+      String.raw`kata worksheet|--reveal|\[x\]|line \d|^(?:api|dataModel)\.|(?<!:)\b(?:${ids.join("|")})\b`,
     );
     expect(shown.filter((it) => terminal.test(it))).toEqual([]);
   },

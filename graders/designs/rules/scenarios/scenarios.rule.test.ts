@@ -13,8 +13,8 @@ import {
 } from "../../../fixtures/ticket-design.ts";
 import { withEdits } from "../../model/open-question.ts";
 import { parseWorksheet } from "../../syntax/document/parse-worksheet.ts";
-import { judgeDesign } from "../verdict/judge-design.ts";
-import { setupEdits } from "../verdict/scenario-runs.ts";
+import { judgeDesign } from "../../judge/verdict/judge-design.ts";
+import { setupEdits } from "../../judge/verdict/scenario-runs.ts";
 
 const PASSED = { sameSeat: "passed", holdEnds: "passed" };
 const BLIND_HOLD = `API->>DB: UPDATE seats SET ${TAKE} WHERE ${SEAT}`;
