@@ -70,9 +70,9 @@ function firstOverwrite(
       lastWrites.set(id, scene);
       if (last === undefined || last.actor === scene.actor || !scene.before.has(id)) continue;
       const isOtherRequest = last.event.process?.program !== scene.event.process?.program;
-      const takesFromWinner = isOtherRequest && ofWinners.includes(scene) && winners.has(last.actor);
-      if (ofWinners.includes(last) || takesFromWinner)
-        return { scene, overwrites: last.actor };
+      const takesFromWinner =
+        isOtherRequest && ofWinners.includes(scene) && winners.has(last.actor);
+      if (ofWinners.includes(last) || takesFromWinner) return { scene, overwrites: last.actor };
     }
   return undefined;
 }

@@ -131,7 +131,9 @@ test("a sale of another fan's fresh hold is the first wrong step, although that 
   const check = `API->>DB: SELECT holder FROM seats WHERE ${SEAT}, and stop unless holder = :userId`;
   const sale = `API->>DB: UPDATE seats SET status = 'sold' WHERE ${SEAT} AND held_until > now()`;
   const runs = runsOf({ buy: `${check}\n${paidWith(sale)}` }, "holdEnds");
-  const firstSales = runs.map(({ steps }) => steps.findIndex(({ after }) => after[0]?.[0] === "sold"));
+  const firstSales = runs.map(({ steps }) =>
+    steps.findIndex(({ after }) => after[0]?.[0] === "sold"),
+  );
   const byAna = runs.filter((run, at) => run.steps[firstSales[at]!]?.actor === "Ana");
   expect(byAna).not.toEqual([]);
   for (const run of byAna)
