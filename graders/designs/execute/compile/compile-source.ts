@@ -164,10 +164,11 @@ export class SourceCompiler {
     const { line, from, to, action } = node;
     const step = stepAt(this.#source, node);
     if (step === undefined || step.attributes.key === "query") return;
+    const call = this.code.filter(({ op }) => op === "provider").length + 1;
     if (action === "call" && this.#context.observesMoney)
       this.points.push({
         rule: "ask-provider-action",
-        params: { box: to },
+        params: { box: to, call },
         line,
         answers: PROVIDER_ACTIONS,
       });

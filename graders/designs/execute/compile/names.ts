@@ -105,7 +105,7 @@ export class Names {
     const local = this.#locals.get(nameKey(name));
     if (local !== undefined) return { kind: "param", name: local };
     const given = this.findGiven(name, seen);
-    const read = given === undefined ? this.#useRead(name) : undefined;
+    const read = given === undefined && this.#hasValue(name) ? this.#useRead(name) : undefined;
     return read === undefined ? given : { kind: "param", name: read };
   }
 
@@ -154,6 +154,14 @@ export class Names {
       return found ?? operation("row");
     });
     return isKnown ? value : undefined;
+  }
+
+  /** A write that returns nothing has no `result`, so in `SET status = {result}` that is a name of the user's own. */
+  #hasValue(name: string): boolean {
+    const statement =
+      nameKey(name) === "result" ? this.#read.get("result")?.by.statement : undefined;
+    if (statement?.kind !== "access" || statement.language === "redis") return true;
+    return statement.effect === "read" || statement.returns !== undefined;
   }
 
   #useRead(name: string): string | undefined {

@@ -116,14 +116,17 @@ export const OPEN_POINT_MESSAGES = {
     ],
   }),
   "ask-provider-action": defineMessage({
-    word: (p: { box: string }): Message => ({
-      what: `What does this call ask ${p.box} to do?`,
+    word: (p: { box: string; call: number }): Message => ({
+      what: `What does ${p.call === 1 ? "the first call" : `call ${p.call}`} ask ${p.box} to do?`,
       why: "The test looks at whose money is taken.",
       action: inNotation(
         "Start the step with `authorize`, `capture`, `charge`, `void` or `refund`.",
       ),
     }),
-    examples: [{ box: "Stripe" }],
+    examples: [
+      { box: "Stripe", call: 1 },
+      { box: "Stripe", call: 2 },
+    ],
   }),
   "ask-branch": defineMessage({
     word: (p: { label: string }): Message => ({

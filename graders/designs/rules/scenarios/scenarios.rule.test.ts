@@ -178,6 +178,20 @@ test("all open points are reported at once, and picking their answers makes the 
   expect(outcomesOf(done)).toEqual(PASSED);
 });
 
+test("each call to the provider gets its own question, in the order of the calls", () => {
+  const buy = paidWith(SELL).replaceAll(/authorize|capture/g, "call Provider");
+  const text = ticketSheet({ buy });
+  expect(judge(text).questions.filter(({ rule }) => rule === "ask-provider-action")).toHaveLength(
+    2,
+  );
+  expect(outcomesOf(answered(text, "authorize", "capture"))).toEqual(PASSED);
+});
+
+test("a parameter named result is not the result of a write", () => {
+  const buy = paidWith(`${SELL}\nAPI->>DB: UPDATE seats SET version = {result} WHERE ${SEAT}`);
+  expect(outcomesOf({ buy })).toEqual(PASSED);
+});
+
 test("a starting value is picked from the values in the user's statements", () => {
   const question = judge(ticketSheet({ setup: "" })).questions.find(
     ({ rule }) => rule === "ask-start-value",
