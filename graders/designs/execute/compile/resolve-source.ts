@@ -132,7 +132,7 @@ function resolveStep(
   }
   const table =
     findTable(blueprint, written.table) ??
-    (written.language === "words" ? findTable(blueprint, step?.name ?? "") : undefined);
+    (written.table === "" ? undefined : findTable(blueprint, step?.name ?? ""));
   const named = { ...asStatement(written, node), table: table?.name ?? written.table };
   const statement = resolveAccess(blueprint, named, node, names);
   const isWrite = common.isWrite || step?.verb === "write";

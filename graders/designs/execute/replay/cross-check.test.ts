@@ -12,6 +12,7 @@ import type { Blueprint } from "../../calculate/blueprint.ts";
 import { isOneMessage, stepNameOf } from "../../model/design.ts";
 import { statementOf } from "../../advice/wording/word.ts";
 import type { Finding } from "../../rules/check.ts";
+import { challengeRunsOf } from "../../judge/challenges/scenario-checks.ts";
 import { UNFED_STEPS_RULE } from "../../rules/steps/unfed-steps.rule.ts";
 import { findReplay } from "./find-replay.ts";
 import type { Replay } from "./replay.ts";
@@ -36,6 +37,14 @@ const WITHOUT_REPLAY: Record<string, (it: Lost, all: Finding[], blueprint: Bluep
       { step: stepName },
       all,
     ) => all.some((it) => it.rule === "done-too-early" && it.params.step === stepName),
+    "The step is stated in full, so a run takes the place of the finding.": (
+      params,
+      all,
+      blueprint,
+    ) =>
+      challengeRunsOf(blueprint).some(({ result }) =>
+        all.some((it) => it.params === params && result.statedLines.includes(it.line ?? 0)),
+      ),
     "The rules do not see that a job writes the outbox again.": (
       { step: failedStep },
       _,

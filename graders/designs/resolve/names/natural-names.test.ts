@@ -36,7 +36,7 @@ describe("our answers, with the names that a candidate would give their data", (
     const request = { audience: "answers", prefix: "decimal", hints: false, katas: [] } as const;
     const ours = renderMarkdown({ ...request, variant: createVariant(system) });
     const meant = new Map<string, string>();
-    let sheet = ours.replace(/(?<=[:+] (?:read|write|delete) )\w+/g, (id) => {
+    let sheet = ours.replace(/(?<=[:+] (?:read|write|insert|update|delete) )\w+/g, (id) => {
       const name = dataName(names[id] ?? id);
       meant.set(name, id in system.design!.data ? id : "other");
       return name;
