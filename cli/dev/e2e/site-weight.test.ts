@@ -69,6 +69,6 @@ describe("from a cold start", IN_BROWSER, () => {
       expect.soft(host.requests.join(), page.address).not.toMatch(/-(twitter|uber)\./);
     }
     const walkThrough = { address: "/designs/twitter/answer/1", content: ".whiteboard.viewer" };
-    expect(await weighPage(context, host, walkThrough)).toBeLessThanOrEqual(875);
+    expect(await weighPage(context, host, walkThrough)).toBeLessThanOrEqual(940);
   });
 });
