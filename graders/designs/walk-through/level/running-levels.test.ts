@@ -49,9 +49,12 @@ describe("a hold expires during payment", () => {
     expect(edited("holderID = :userId").verdict.debrief?.isSameTechnique).toBe(false);
   });
 
-  test("anybody's hold is not enough", () => {
-    expect(edited("holderID is not null").reasons).toContain("The seat is sold twice");
-  });
+  test.each(["holderID is not null", "heldUntil > now() and status = 'held'"])(
+    "anybody's hold is not enough: %s",
+    (condition) => {
+      expect(edited(condition).reasons).toContain("Ana buys the seat that Ben holds");
+    },
+  );
 
   test("the hints lead to the one changed condition", () => {
     expect(SALE!.level.hintedSheet).toBe(edited("holderID = :userId").text);
