@@ -18,7 +18,14 @@ const RETIRED = [
   "(?:requests|reads|writes|calls|messages|times) a second",
   "rude caller",
   "anew",
+  // A level is one part of a coding kata. These are its other senses: seniority, difficulty and a stage.
+  "(?:mid|senior|staff|beginner|intermediate|advanced|my|your|which) level",
+  "(?:solves?|count) this level",
+  "level by level",
+  "(?:scope|draw|trace|review|defend) stage",
 ];
+/** A value or an option's placeholder that is called a level, as in `${seniority} level` and `--level <level>`. */
+const VALUE_AS_LEVEL = /(?<=^|\}) level(?:[.,`<]| or | in |$)|<level>/gm;
 /** Patterns for paraphrases of standard terms: reject, response, respond and per second. */
 const PARAPHRASES = [
   "refus(?:es?|ed|ing)(?=[\\s.?,:])(?! connections)",
@@ -90,6 +97,13 @@ test("strings, templates and JSX are searched, but comments are not", () => {
 test.for(["cli", "graders"])("no text in %s has a retired word", (folder) => {
   expect(retiredWordsUnder(folder, ANY_RETIRED)).toEqual([]);
 });
+
+test.for(["cli", "graders"])(
+  "no text in %s calls a seniority or a difficulty a level",
+  (folder) => {
+    expect(retiredWordsUnder(folder, VALUE_AS_LEVEL)).toEqual([]);
+  },
+);
 
 test.for([
   "graders/designs/rules",

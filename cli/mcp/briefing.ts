@@ -34,7 +34,7 @@ export function briefing(round: Round): string {
   ];
   const reference = Object.entries(REFERENCE_TOPICS).map(([name, about]) => `${name} (${about})`);
   return paragraphs(
-    `# ${system.title}: ${setup.minutes} minutes, ${setup.level} level`,
+    `# ${system.title}: ${setup.minutes} minutes, ${setup.level} interview`,
     MANNERS[setup.level],
     `The problem: ${system.prompt}`,
     bulletList(

@@ -23,7 +23,7 @@ export function registerPrompts(server: McpServer, { designs, katas }: Workspace
     },
     ({ level, system }) =>
       prompt(
-        `Interview me on ${system || "a problem that kata chooses"}, at ${level || "my"} level. Begin with start_round, and follow the rules that it returns.`,
+        `Interview me on ${system || "a problem that kata chooses"}, ${level ? `as a ${level} candidate` : "at my seniority"}. Begin with start_round, and follow the rules that it returns.`,
       ),
   );
   server.registerPrompt(

@@ -46,7 +46,7 @@ test("without a round, tools name the next step and write nothing", async () => 
   await expect(assistant.call("start_round", { system: "../x" })).rejects.toThrow("twitter");
   await expect(assistant.call("start_round", { minutes: 7 })).rejects.toThrow("35, 45");
   expect(assistant.files()).toEqual({});
-  expect(await assistant.call("start_round")).toContain("45 minutes, mid level");
+  expect(await assistant.call("start_round")).toContain("45 minutes, mid interview");
 });
 
 test("drawings are undone one by one, around the candidate's own edits", async () => {

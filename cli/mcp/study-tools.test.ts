@@ -43,7 +43,7 @@ test("each prompt works without arguments, and completes them", async () => {
     name: "interview_me",
     arguments: { level: "staff", system: "" },
   });
-  expect(JSON.stringify(staff)).toContain("a problem that kata chooses, at staff level");
+  expect(JSON.stringify(staff)).toContain("a problem that kata chooses, as a staff candidate");
   const { completion } = await client.complete({
     ref: { type: "ref/prompt", name: "interview_me" },
     argument: { name: "system", value: "tw" },

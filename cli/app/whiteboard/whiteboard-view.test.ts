@@ -67,7 +67,7 @@ test("Defend keeps the level, a typed answer and its rating, and shows our point
   const questionCount = () => document.querySelectorAll(".follow-ups li").length;
   renderBoard("uber", "answers");
   click("Defend");
-  fill("Level", "staff");
+  fill("Seniority", "staff");
   expect(document.querySelector(".follow-ups")?.textContent).toContain("match in batches");
   click(/match in batches/);
   fill("Your answer", "<b>In dense areas.</b>");
@@ -86,7 +86,7 @@ test("Defend keeps the level, a typed answer and its rating, and shows our point
   expect(document.querySelector<HTMLTextAreaElement>(".defense textarea")?.value).toBe(
     "<b>In dense areas.</b>",
   );
-  fill("Level", "mid");
+  fill("Seniority", "mid");
   for (let left = questionCount(); left > 0; left -= 1) click("Skip");
   expect(document.querySelector(".defense dd")?.textContent).toBe("<b>In dense areas.</b>");
 });

@@ -228,6 +228,6 @@ describe("designs in the app", IN_BROWSER, () => {
     await candidate.getByText("<b>Clear</b> talk").waitFor();
     await candidate.getByText("your friend heard 1 of 2 points").waitFor();
     await candidate.getByRole("link", { name: "Progress" }).first().click();
-    await candidate.getByText("opinion: Rated at mid level or above in 1 of 1 skill.").waitFor();
+    await candidate.getByText("opinion: Rated at or above the mid bar in 1 of 1 skill.").waitFor();
   });
 });

@@ -96,7 +96,7 @@ test.skipIf(!HAS_TERMINAL)("a session survives kill -9 and ends with a report", 
   const report = textOf(join(dir, folder, "report.md"));
   expect(report).toContain("feeds for 100M a day");
   expect(report).toContain("(tradeOffs) pushing costs 200 writes");
-  expect(report).toContain("level senior, role solo, seed 7, with dau=100M");
+  expect(report).toContain("seniority senior, role solo, seed 7, with dau=100M");
   expect(
     textOf(log)
       .trim()
@@ -166,7 +166,7 @@ test.skipIf(!HAS_TERMINAL)(
     await session.ended;
     const report = textOf(join(dir, "old/report.md"));
     expect(report).toContain("How late can a tweet reach");
-    expect(report).toContain("level senior, role solo, seed 7");
+    expect(report).toContain("seniority senior, role solo, seed 7");
   },
 );
 

@@ -12,7 +12,7 @@ test("a script is replaced by one with other options, unless it has notes", asyn
   await runCli(folder, [...COMMAND, "--level", "mid", "--binary"]);
   expect((await runCli(folder, [...COMMAND, "--level", "staff"])).code).toBe(0);
   const noted = readFileSync(file, "utf8").replace("## Rubric", "Calm and clear.\n\n## Rubric");
-  expect(noted).toContain("staff level");
+  expect(noted).toContain("staff interview");
   writeFileSync(file, noted);
   expect((await runCli(folder, COMMAND)).code).toBe(2);
   expect(readFileSync(file, "utf8")).toBe(noted);

@@ -12,7 +12,7 @@ import { taughtSystem } from "../../../graders/study/plan/design-plan/design-syl
 const MAIN_SYSTEMS = ["url-shortener", "twitter", "uber", "whatsapp", "netflix"];
 /** The only remark that our design problems may have. */
 const NOT_A_LEVEL =
-  /^.*[/\\]([\w-]+)[/\\]walk-through\.md:(\d+): This stage is not a level.*\n(?: .*\n)*/gm;
+  /^.*[/\\]([\w-]+)[/\\]walk-through\.md:(\d+): This stage cannot be fixed on the board.*\n(?: .*\n)*/gm;
 
 // This is the full verification of our design problems. The timeout is only there to end a hang.
 test("at least 30 systems have no findings, 12 wrong worksheets each, and 138 levels in all", async () => {

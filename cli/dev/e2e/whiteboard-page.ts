@@ -68,7 +68,7 @@ export class WhiteboardPage {
   }
 
   stage(name: TabLabel): Locator {
-    return this.#buttonIn(this.#page.getByRole("navigation", { name: "Stages" }), name);
+    return this.#buttonIn(this.#page.getByRole("navigation", { name: "Tabs" }), name);
   }
 
   /** The palette's button for a common kind of box. */

@@ -32,7 +32,7 @@ import { bulletList, defineTool, type Host, paragraphs } from "../tool.ts";
 const MAX_SENTENCES = 5;
 
 const DEBRIEF =
-  "Now tell the candidate this as it is, with the same level, each thing to work on, and the report's path. Call your ratings and corrections your opinion. Add no praise to soften a poor result. `kata mock --report` lets them rate their answers against model answers: do not do that for them.";
+  "Now tell the candidate this as it is, with the same verdict, each thing to work on, and the report's path. Call your ratings and corrections your opinion. Add no praise to soften a poor result. `kata mock --report` lets them rate their answers against model answers: do not do that for them.";
 const DEBRIEF_IN_APP =
   "The candidate reads this in the report. Give no debrief: reply only “Done”.";
 const ASK_FOR_RUBRIC =
@@ -179,7 +179,7 @@ async function resultText(
     leftOut,
     debrief.reached?.conversation === undefined &&
       rubricText(
-        "A level needs more than half of the rows. If any of these came up, send it first. Otherwise go on to the debrief.",
+        "A verdict needs more than half of the rows. If any of these came up, send it first. Otherwise go on to the debrief.",
         unrated,
       ),
     opinion.falseClaims === undefined && ASK_FOR_CLAIMS,

@@ -23,7 +23,7 @@ import { defineTool, paragraphs } from "../tool.ts";
 
 const Input = z.strictObject({
   system: z.string().max(100).optional().describe("Such as twitter. By default, kata chooses"),
-  level: z.enum(LEVELS).optional().describe("By default, the user's own"),
+  level: z.enum(LEVELS).optional().describe("Seniority; by default, the user's own"),
   minutes: z
     .int()
     .min(Math.min(...LENGTHS))

@@ -14,7 +14,7 @@ export function guideMarkdown(guide: InterviewGuide): string {
   const changed = Object.entries(terms.overrides).map(([name, value]) => `\`${name}\` is ${value}`);
   const blocks = [
     `# ${title}: interviewer's script`,
-    `${terms.minutes} minutes, ${terms.level} level. It has the answers, so do not hand it out.`,
+    `${terms.minutes} minutes, ${terms.level} interview. It has the answers, so do not hand it out.`,
     ...(changed.length === 0
       ? []
       : [

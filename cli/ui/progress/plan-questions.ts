@@ -44,7 +44,7 @@ export const WHEN_QUESTION: Question<number | null> = {
 };
 
 export const LEVEL_QUESTION: Question<Level> = {
-  text: "Which level is it for?",
+  text: "Which seniority is it for?",
   options: [
     { value: "mid", label: "Mid", hint: "A design that works" },
     { value: "senior", label: "Senior", hint: "You lead the deep dives" },

@@ -40,7 +40,7 @@ test("a friend's result is stored with its round, and shows in its report and on
   expect(await friend.result({ id })).toEqual(result);
   const report = readFileSync(join(dir, "report.md"), "utf8");
   const [firstPage] = report.split("## In detail");
-  expect(firstPage).toContain("Rated at mid level or above in 1 of 1 skill.");
+  expect(firstPage).toContain("Rated at or above the mid bar in 1 of 1 skill.");
   expect(firstPage).not.toContain("Why a queue?");
   expect(report).toContain("To practice: Estimates");
   expect(report).not.toMatch(/To practice: Sizes|(?<!\\)<img|^# no heading/m);

@@ -49,11 +49,11 @@ export function chooseSystem(
   const solved = best === undefined ? [] : solvedFor(best).slice(0, 3);
   const reason =
     solved.length === 0
-      ? "it is the closest to that level that is new to you"
+      ? "it is the closest in difficulty that is new to you"
       : `you have solved ${solved.join(", ")}`;
   const isRepeat = best?.hasWorksheet === true || rounds.some(({ kata }) => kata === best?.slug);
   return {
     task: best?.slug ?? "",
-    why: `At ${level} level, your problem is ${best?.slug}${isRepeat ? "" : `, because ${reason}`}. To choose for yourself, add --level or --task.`,
+    why: `For a ${level} interview, your problem is ${best?.slug}${isRepeat ? "" : `, because ${reason}`}. To choose for yourself, add --level or --task.`,
   };
 }

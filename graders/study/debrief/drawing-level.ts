@@ -35,18 +35,18 @@ export function drawingLevel(
       : `Your first design ${outcomeOf(firstPoints)}, and your ${last} ${outcomeOf(points)}.`;
   if (missed === undefined) {
     const drawing = points < PASS_MARK_PERCENT ? "first drawing" : "drawing";
-    return { level, headline: `Your ${drawing} meets ${held} level.`, reason: scores };
+    return { level, headline: `Your ${drawing} meets the ${held} bar.`, reason: scores };
   }
   const reason = `${scores} ${missed.rule}`;
   if (isCutShort)
     return {
-      headline: `The interview ended before your drawing could show ${held} level.`,
+      headline: `The interview ended before your drawing could meet the ${held} bar.`,
       reason,
     };
   const headline =
     level === "below mid"
-      ? "Your drawing is not yet at mid level."
-      : `Your drawing meets ${level} level, not yet ${held}.`;
+      ? "Your drawing does not meet the mid bar yet."
+      : `Your drawing meets the ${level} bar, not yet ${held}.`;
   return { level, headline, reason };
 }
 

@@ -30,7 +30,7 @@ function debriefAfter(first: string, ...events: UntimedEvent[]) {
 test("a flaw that was fixed after a question is to work on, and explains the missed level", () => {
   const { headline, design, workOn } = debriefAfter(ONE_COPY, posed("weakness"));
   expect(headline).toBe(
-    "Your drawing meets senior level, not yet staff. Nobody has judged what you said.",
+    "Your drawing meets the senior bar, not yet staff. Nobody has judged what you said.",
   );
   expect(design.text).toContain(
     `This is your final design. Your first design got ${design.firstCount}.`,

@@ -132,8 +132,8 @@ function designText(session: Session, score: RoundScore, verdict: LevelVerdict):
   const { points, first, final, best } = score;
   const firstPoints = first === undefined ? points : pointsOf(first);
   const promotion = verdict.countsForPromotion
-    ? "This interview counts toward the next level."
-    : "Only a first design that passes counts toward the next level.";
+    ? "This interview counts toward the next seniority."
+    : "Only a first design that passes counts toward the next seniority.";
   const sentences = [
     best !== final && "This is your score before the twist, which never costs points.",
     best === final && firstPoints !== points && "This is your final design.",

@@ -43,6 +43,6 @@ export function levelVerdict(
   const rule =
     firstPoints === undefined
       ? "When a person interviews you, kata sees only your final design, which must pass."
-      : `For ${level} level, your first design must pass${orElse}.`;
+      : `To meet the ${level} bar, your first design must pass${orElse}.`;
   return { level, isMet: missing.length === 0, countsForPromotion, rule, missing };
 }

@@ -41,9 +41,9 @@ export const GOALS: Readonly<Record<PlanItem["kind"], string>> = {
 export const BEGINNER_GOALS: typeof GOALS = {
   ...GOALS,
   "walk-through":
-    "See what breaks, and fix it on the board. A level is done once it is solved, with or without help.",
+    "See what breaks, and fix it on the board. A stage is done once it is solved, with or without help.",
   worksheet:
-    "Rebuild from memory what you fixed in the levels. Draw it, trace its requests, and work through the challenges in Review. If you get stuck, choose “I don’t know”.",
+    "Rebuild from memory what you fixed in the walk-through. Draw it, trace its requests, and work through the challenges in Review. If you get stuck, choose “I don’t know”.",
 };
 
 /** All that the user has done. */

@@ -78,7 +78,7 @@ export function stepItem(
         command: `kata worksheet walk-through ${slug}`,
         board: `kata open ${slug}/answer`,
         ...(isBeginner && {
-          title: `Fix ${name}, level by level`,
+          title: `Fix ${name}, stage by stage`,
           minutes: LEVEL_MINUTES * levelsOf(slug).length,
         }),
       });
@@ -139,14 +139,12 @@ function kataCommand(slug: string, state: KataRecord["state"]): string {
 }
 
 function levelItem(slug: string, stage: number): PlanItem | undefined {
-  const levels = levelsOf(slug);
-  const at = levels.findIndex(({ number }) => number === stage);
-  if (at < 0) return undefined;
+  if (!levelsOf(slug).some(({ number }) => number === stage)) return undefined;
   return {
     kind: "walk-through",
     slug,
     step: stage,
-    title: `Fix ${systemName(slug)}, level ${at + 1} of ${levels.length}`,
+    title: `Fix ${systemName(slug)}, stage ${stage}`,
     minutes: LEVEL_MINUTES,
     command: `kata worksheet walk-through ${slug} --stage ${stage} --fix`,
     board: `kata open ${slug}/answer`,

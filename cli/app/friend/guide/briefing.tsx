@@ -60,7 +60,7 @@ export function Briefing(): ReactElement {
             <StoryStages story={story} />
           </>
         )}
-        <h3>What good looks like at {terms.level} level</h3>
+        <h3>What good looks like in a {terms.level} interview</h3>
         <Prose text={expectations.map((it) => `- ${it}`).join("\n")} />
         <TermList terms={newTerms(expectations.join(" "))} />
         <h3>How to lead</h3>

@@ -106,7 +106,7 @@ function RubricRow({
           />
           <span>
             <strong>{at + 1}</strong> {anchor}{" "}
-            {expect[level] === at + 1 && <span className="pill">the least for {level} level</span>}
+            {expect[level] === at + 1 && <span className="pill">the {level} bar</span>}
           </span>
         </label>
       ))}

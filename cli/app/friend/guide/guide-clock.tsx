@@ -29,7 +29,7 @@ export function GuideClock({
         <h1 className={hasBegun ? "in-round" : ""}>
           {title}{" "}
           <span className="soft">
-            {terms.level} level, interview {terms.seed}
+            {terms.level}, interview {terms.seed}
           </span>
         </h1>
         {hasBegun && (

@@ -52,7 +52,7 @@ export function DesignList(): ReactElement {
         lead={
           <>
             New to a problem? Take its <strong>walk-through</strong>: a simple design breaks, and
-            you fix it, level by level. Then <strong>design it yourself</strong> from a blank board,
+            you fix it, stage by stage. Then <strong>design it yourself</strong> from a blank board,
             and see whether it passes.
           </>
         }

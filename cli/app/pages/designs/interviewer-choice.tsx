@@ -110,7 +110,7 @@ function AssistantSteps({
         <li>
           Tell it:{" "}
           <q>
-            Interview me with kata on {title}, at {level} level.
+            Interview me with kata on {title}, as a {level} candidate.
           </q>
         </li>
         <li>

@@ -90,13 +90,13 @@ export function EndingText({
       <h2>How we got here</h2>
       {solved.length > 0 && (
         <p className="soft walk-hint">
-          You solved {solved.length} of {levels.length} levels,{" "}
+          You solved {solved.length} of the {levels.length} stages that you can fix on the board,{" "}
           {solved.filter((it) => it === "alone").length} without help.
         </p>
       )}
       {solved.length < levels.length && (
         <p className="soft walk-hint">
-          This page shows our fixes, so a level that you solve from now on counts as solved with
+          This page shows our fixes, so a stage that you solve from now on counts as solved with
           help.
         </p>
       )}

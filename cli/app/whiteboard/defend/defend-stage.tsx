@@ -53,7 +53,7 @@ export function DefendStage(): ReactElement {
           </Button>
         ) : (
           <label className="defense-level">
-            Level
+            Seniority
             <select value={level} onChange={({ target }) => changeLevel(target.value)}>
               {Object.entries(LEVEL_NAMES).map(([value, name]) => (
                 <option key={value} value={value}>

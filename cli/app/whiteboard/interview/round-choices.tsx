@@ -5,6 +5,7 @@ import {
   LEVELS,
   type SessionSetup,
 } from "../../../../graders/rounds/index.ts";
+import { LEVEL_NAMES } from "../../../ui/level-names.ts";
 import { Button } from "../../../ui/parts/button.tsx";
 
 export type Choices = Pick<SessionSetup, "level" | "minutes">;
@@ -30,13 +31,13 @@ export function RoundChoices({
     <div className="button-row">
       {children}
       <select
-        aria-label="Level"
+        aria-label="Seniority"
         value={level}
         onChange={({ target }) => setLevel(target.value as Level)}
       >
         {LEVELS.map((it) => (
           <option key={it} value={it}>
-            {it} level
+            {LEVEL_NAMES[it]}
           </option>
         ))}
       </select>

@@ -28,7 +28,7 @@ export function StageSwitch(): ReactElement {
   const { live, lockedStages = [] } = use(RoundContext) ?? {};
   const inRound = live === undefined ? WITH_A_FRIEND : WITH_KATA;
   return (
-    <nav className="stage-switch floats" aria-label="Stages">
+    <nav className="stage-switch floats" aria-label="Tabs">
       {(ui.isRunLocked ? inRound : IN_PRACTICE).map(([stage, label]) => (
         <button
           key={stage}

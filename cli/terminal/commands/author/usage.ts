@@ -15,8 +15,8 @@ export const NEW = {
   options: [
     { flags: "--chapter <name>", help: "the chapter it belongs to" },
     { flags: "--title <text>", help: "what it is, in a few words" },
-    { flags: "--level <level>", help: "beginner, intermediate or advanced" },
-    { flags: "--difficulty <n>", help: "from 1 to 5" },
+    { flags: "--level <difficulty>", help: "beginner, intermediate or advanced" },
+    { flags: "--difficulty <n>", help: "the difficulty as a number, from 1 to 5" },
     { flags: "--minutes <n>", help: "time for a prepared candidate" },
     { flags: "--plan <week.day>", help: "place in the 35-day plan" },
     {

@@ -100,7 +100,7 @@ export function gradeLevel(
   if (level === undefined)
     throw new KataError("worksheet-unreadable", {
       file: shown,
-      why: `${system.slug} has no level "${stage}"`,
+      why: `${system.slug} has no stage "${stage}" to fix`,
     });
   const { calculation: _, whole, items, ...verdict } = judge(system, level, sheet);
   const { isSolved, goals, dollarsPerMonth, ourDollarsPerMonth } = verdict;
@@ -166,7 +166,7 @@ function log(ctx: CliContext, { slug }: System, action: WalkThroughAction): void
   warnIfDamaged(
     ctx,
     () => logWalkThroughAction(ctx, findWorkspace(ctx.cwd), slug, action),
-    "Your progress will not count this level.",
+    "Your progress will not count this stage.",
   );
 }
 

@@ -27,7 +27,7 @@ export const WORKSHEET = {
     { flags: "--hints", help: "add formulas, more estimates and hints for drawing" },
     { flags: "--binary", help: "print KiB, MiB, ... instead of KB, MB, ..." },
     {
-      flags: "--level <level>",
+      flags: "--level <seniority>",
       help: "for an interviewer: mid, senior (default) or staff",
       values: ["mid", "senior", "staff"],
     },

@@ -53,7 +53,7 @@ Cursor: ~/.cursor/mcp.json
 VS Code: .vscode/mcp.json, or the command "MCP: Open User Configuration"
   ${json("servers", { type: "stdio" })}
 
-Then tell your assistant: "Interview me with kata, at senior level."
+Then tell your assistant: "Interview me with kata, as a senior candidate."
 To watch the board while you talk: kata open${[command, PACKAGE_ROOT].some(namesVersion) ? VERSION_NOTE : ""}`;
 }
 

@@ -8,7 +8,7 @@ const GIVE_UP = { flags: "--give-up", help: "open it unsolved; this is recorded"
 const AS_DESIGN = { format: "design" } as const;
 const DESIGN_OPTIONS = [
   {
-    flags: "--level <level>",
+    flags: "--level <seniority>",
     help: "mid, senior or staff (default: by your history); by itself, it means a design interview",
     values: ["mid", "senior", "staff"],
     implies: AS_DESIGN,
@@ -77,7 +77,7 @@ export const ALOUD = {
   options: [
     SKILL_OPTION,
     {
-      flags: "--level <level>",
+      flags: "--level <seniority>",
       help: "mid, senior or staff (default: that of your plan)",
       values: ["mid", "senior", "staff"],
     },

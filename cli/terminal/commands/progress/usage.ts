@@ -9,7 +9,7 @@ export const LIST = {
   options: [
     { flags: "--all", help: "every kata" },
     { flags: "--chapter <name>", help: "only the katas of one chapter" },
-    { flags: "--level <level>", help: "only beginner, intermediate or advanced" },
+    { flags: "--level <difficulty>", help: "only beginner, intermediate or advanced" },
     {
       flags: "--language <name>",
       help: "only the katas that offer typescript or python",
@@ -51,7 +51,7 @@ export const PLAN = {
       conflicts: ["start", "days", "track"],
     },
     {
-      flags: "--level <level>",
+      flags: "--level <seniority>",
       help: "of the interview: mid, senior (default) or staff",
       values: ["mid", "senior", "staff"],
     },
@@ -89,7 +89,7 @@ export const PLAN = {
       parse: integerFrom("plan", "--minutes", { min: 10, max: 1_440 }),
     },
     {
-      flags: "--track <level>",
+      flags: "--track <difficulty>",
       help: "a short track instead: beginner, intermediate or advanced",
     },
     { flags: "--ics <file>", help: "also write it for your calendar" },

@@ -6,7 +6,7 @@ const VALUES: Readonly<Record<string, readonly string[]>> = {
   slug: ["bloom-filter", "lru-cache", "acme/rate-gate"],
   slugs: ["bloom-filter", "lru-cache"],
   property: ["sizing", "union-is-or"],
-  level: ["beginner", "advanced"],
+  difficulty: ["beginner", "advanced"],
   chapter: ["caching"],
   "pack action": ["add", "list"],
 };

@@ -1,7 +1,7 @@
 import type { CommandEntry } from "../command-entry.ts";
 import { type CommandOption } from "../usage.ts";
 
-/** Lists the values for a placeholder in the command table, such as `<slug>` or `<level>`. */
+/** Lists the values for a placeholder in the command table, such as `<slug>` or `<difficulty>`. */
 export interface Choices {
   /** The values of a kind of placeholder, or undefined if they cannot be listed, such as files. */
   (kind: string): readonly string[] | undefined;

@@ -87,7 +87,7 @@ function choicesOf(
         return ["glossary", "technologies", ...lessonNames(ctx.root), ...technologyNames(ctx.root)];
       case "property":
         return properties;
-      case "level":
+      case "difficulty":
         return LEVEL_ORDER;
       case "chapter":
         return [...new Set(index.map(({ chapter }) => chapter))];

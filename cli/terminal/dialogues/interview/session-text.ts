@@ -61,7 +61,7 @@ export function scheduleText(session: Session): string {
     ? `  ${clockText(setup.minutes * 60_000 * at)}  a requirement changes`
     : "  After the challenges, a requirement changes.";
   return [
-    `${system.title}: ${setup.minutes} minutes, level ${setup.level}, role ${setup.role}, seed ${setup.seed}`,
+    `${system.title}: ${setup.minutes} minutes, seniority ${setup.level}, role ${setup.role}, seed ${setup.seed}`,
     "",
     ...rows,
     ...(system.twists.length === 0 ? [] : ["", twist]),

@@ -42,7 +42,7 @@ type Forms = readonly [one: string, several: string];
 const WORK: Readonly<Record<WeighedEvidence["source"], Forms>> = {
   designs: ["design", "designs"],
   drills: ["drill", "drills"],
-  levels: ["level", "levels"],
+  levels: ["stage", "stages"],
   katas: ["kata", "katas"],
   friends: ["rated answer", "rated answers"],
   predictions: ["prediction", "predictions"],

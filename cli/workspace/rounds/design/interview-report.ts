@@ -19,7 +19,7 @@ export function interviewReport(session: Session, debrief: Debrief): string {
     ...debriefMarkdown(debrief),
 
     "## In detail",
-    `${setup.minutes} minutes, level ${setup.level}, role ${setup.role}, seed ${setup.seed}${set.length === 0 ? "" : `, with ${set.join(", ")}`}.`,
+    `${setup.minutes} minutes, seniority ${setup.level}, role ${setup.role}, seed ${setup.seed}${set.length === 0 ? "" : `, with ${set.join(", ")}`}.`,
     ...foldedParts(debrief.details),
     `To grade it again: \`${gradeCommand(session, "worksheet.md")}\``,
     folded("Rubric", [rubricForm(session)]),

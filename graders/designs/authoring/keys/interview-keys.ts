@@ -63,7 +63,7 @@ export const INTERVIEW_PARTS: readonly DescribedPart[] = [
     ask: "The question: `Two tabs save at once. What happens?`",
     listenFor:
       "The points of a good answer. In a drill, the user ticks off those that they made, so write each as a whole statement.",
-    level: "The lowest level at which a candidate is asked this.",
+    level: "The lowest seniority at which a candidate is asked this.",
     staffTopic:
       "Marks a topic that your answer expects of a staff candidate, whatever its `level`, and says what it is about. Defend asks a staff candidate all of them.",
     answer: "What a strong candidate would say. The report of an interview shows it.",
@@ -82,7 +82,7 @@ export const INTERVIEW_PARTS: readonly DescribedPart[] = [
     id: "A name under which ratings are stored, such as `tradeOffs`.",
     label: "What the report calls the skill.",
     anchors: "Four texts: the behavior that earns a rating of 1, 2, 3 and 4.",
-    expect: "The rating that each level is expected to reach.",
+    expect: "The rating that is expected at each seniority.",
   }),
   part("Expected ratings", Rubric.shape.expect, {
     mid: "The rating, from 1 to 4, that is expected of a mid-level candidate.",

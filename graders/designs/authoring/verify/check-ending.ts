@@ -41,7 +41,7 @@ export function checkEnding({ ours, ending, expectations }: Play): ScriptProblem
     listed("The ending needs a table that names a real product for:", withoutProduct),
   ];
   const levels = LEVELS.filter((level) => !expectations.prose.includes(`**${level}`));
-  const ofLevels = listed("Say what is expected of these levels, each in bold:", levels);
+  const ofLevels = listed("Say what is expected at these seniorities, each in bold:", levels);
   return [
     ...messages.flatMap((message) => (message === false ? [] : { line: section.line, message })),
     ...(ofLevels === false ? [] : [{ line: expectations.line, message: ofLevels }]),

@@ -96,14 +96,14 @@ function teachingRemarks({ root, stages }: Play, shown: WalkThrough): ScriptProb
     if (typeof level === "string")
       remarks.push({
         line: stage.section.line,
-        message: `This stage is not a level. ${level}`,
+        message: `This stage cannot be fixed on the board. ${level}`,
         advice: "Learners choose among its fixes, instead of drawing their own.",
       });
     else
       for (const shortcut of solvingShortcuts(stage, level))
         remarks.push({
           line: stage.section.line,
-          message: `${shortcut} solves this level.`,
+          message: `${shortcut} solves this stage.`,
           advice: "Draw what each working fix does instead.",
         });
   }

@@ -68,5 +68,5 @@ export function ratingSummary(rubric: System["rubric"], result: FriendResult): s
   const met = rated.filter(({ score = 0, expected }) => score >= expected);
   return rated.length === 0
     ? "No skill was rated."
-    : `Rated at ${result.round.level} level or above in ${met.length} of ${rated.length} ${rated.length === 1 ? "skill" : "skills"}.`;
+    : `Rated at or above the ${result.round.level} bar in ${met.length} of ${rated.length} ${rated.length === 1 ? "skill" : "skills"}.`;
 }

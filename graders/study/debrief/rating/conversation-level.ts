@@ -24,7 +24,7 @@ export function conversationLevel(
   if (2 * skills.length <= rowCount)
     return {
       level: undefined,
-      reason: `Your ${rater} rated ${skills.length} of ${rowCount} skills, and a level needs more than half.`,
+      reason: `Your ${rater} rated ${skills.length} of ${rowCount} skills, and a verdict needs more than half.`,
     };
   const total = sum(skills.map(({ score }) => score));
   // Count distinct quotes, since an assistant may send one statement twice with differently worded corrections.
@@ -46,6 +46,8 @@ export function conversationLevel(
     `Your ${rater}'s ${skills.length} ratings add up to ${total}${penalty}. You need ${needs}.`,
   ];
   if (missed !== undefined && total - standing >= expected(missed))
-    sentences.push(`“${farShort(missed)?.label}” is more than one point short of ${missed} level.`);
+    sentences.push(
+      `“${farShort(missed)?.label}” is more than one point short of the ${missed} bar.`,
+    );
   return { level: level ?? "below mid", reason: sentences.join(" ") };
 }

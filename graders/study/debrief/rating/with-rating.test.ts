@@ -52,7 +52,7 @@ test("the level is the lower of the two, and changes neither the verdict nor the
   const judged = debriefFor(session, SOUND);
   const debrief = withRating(judged, session);
   expect(debrief.headline).toBe(
-    "You reached mid level, not yet staff, by kata's tests and your assistant's opinion.",
+    "You met the mid bar, not yet staff, by kata's tests and your assistant's opinion.",
   );
   expect(debrief).toMatchObject({ verdict: { isMet: true }, design: judged.design });
   expect(debrief.workOn).toMatchObject([

@@ -12,7 +12,7 @@ import { concernItems, falseClaimItems, oneLine, skillItems } from "./rating-ite
 import { type Rating, readRating } from "./read-rating.ts";
 
 const MISSED_FLAW = "sees a flaw that kata's tests did not find, and that costs no points.";
-const RULE = "Your level is the lower of the two.";
+const RULE = "The lower of the two counts.";
 
 /**
  * Adds an assistant's or a friend's rating of the conversation, if there is one. Separate from `debriefOf` to keep
@@ -38,8 +38,8 @@ export function withRating(debrief: Debrief, session: Session, friend?: FriendRe
   };
   const ofTalk =
     conversation.level === undefined
-      ? `Your ${rater} rated too few skills to give you a level.`
-      : `In your ${rater}'s opinion, what you said is ${atLevel(conversation.level)}.`;
+      ? `Your ${rater} rated too few skills to give you a verdict.`
+      : `In your ${rater}'s opinion, what you said ${atLevel(conversation.level)}.`;
   return {
     ...debrief,
     headline:
@@ -74,26 +74,26 @@ function lowerOf(one?: ReachedLevel, other?: ReachedLevel): ReachedLevel | undef
 }
 
 function levelText(level: ReachedLevel, held: Level): string {
-  if (level === "below mid") return `This ${held} interview was below mid level`;
-  if (level === held) return `You reached ${level} level`;
+  if (level === "below mid") return `This ${held} interview was below the mid bar`;
+  if (level === held) return `You met the ${level} bar`;
   return REACHED_LEVELS.indexOf(level) < REACHED_LEVELS.indexOf(held)
-    ? `You reached ${level} level, not yet ${held}`
-    : `You reached ${level} level in a ${held} interview`;
+    ? `You met the ${level} bar, not yet ${held}`
+    : `You met the ${level} bar in a ${held} interview`;
 }
 
 function atLevel(level: ReachedLevel): string {
-  return `${level === "below mid" ? "" : "at "}${level} level`;
+  return level === "below mid" ? "is below the mid bar" : `meets the ${level} bar`;
 }
 
 function reasonText(side: string, level: ReachedLevel | undefined, reason: string): string {
-  return `The ${side} ${level === undefined ? "has no level" : `is ${atLevel(level)}`}. ${reason}`;
+  return `The ${side} ${level === undefined ? "has no verdict" : atLevel(level)}. ${reason}`;
 }
 
 function tallyOf({ skills }: Rating, held: Level): string {
   const met = skills.filter(({ score, expect }) => score >= expect[held]);
   return skills.length === 0
     ? "No skill was rated."
-    : `You reached ${held} level in ${met.length} of ${skills.length} ${plural(skills.length, "skill")}.`;
+    : `You met the ${held} bar in ${met.length} of ${skills.length} ${plural(skills.length, "skill")}.`;
 }
 
 function adviceItems(friend: FriendResult | undefined): WorkItem[] {

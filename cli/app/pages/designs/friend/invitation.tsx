@@ -41,7 +41,7 @@ export function Invitation({ id, session, begin, children }: Props): ReactElemen
       <title>{`Invite a friend: ${system.title} · kata`}</title>
       <PageHeader
         title="Invite your friend"
-        lead={`${system.title}, ${setup.level} level, ${setup.minutes} minutes, interview ${setup.seed}. The clock has not started, so you can come back to this page later.`}
+        lead={`${system.title}, ${setup.level}, ${setup.minutes} minutes, interview ${setup.seed}. The clock has not started, so you can come back to this page later.`}
       />
       <ol className="invitation-steps">
         <Card as="li">

@@ -37,7 +37,7 @@ export function KataList(): ReactElement {
       />
       <FilterBar
         label="Filter katas"
-        placeholder="Filter by name, chapter or level"
+        placeholder="Filter by name, chapter or difficulty"
         items={all}
         groups={GROUPS}
         filter={filter}

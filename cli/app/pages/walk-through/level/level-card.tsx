@@ -125,7 +125,7 @@ function NextMove(props: Props & { readonly notice: string | undefined }): React
       {isUntouched && !isTest && (
         <p>
           Click a box, an arrow or a step, and change it. Then run your design.
-          {needsMoreThanSize && " Resizing alone does not solve this level."}
+          {needsMoreThanSize && " Resizing alone does not solve this stage."}
         </p>
       )}
       {prompted && (

@@ -123,7 +123,7 @@ function LevelBoard(props: LevelProps): ReactElement {
       <div className="stage">
         <LevelBar {...props} />
         <EditorFrame
-          label="Level"
+          label="Stage"
           column={<LevelCard {...props} steps={steps} />}
           footer={footer}
           trayLabel="Steps and evidence"

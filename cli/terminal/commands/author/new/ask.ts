@@ -62,8 +62,8 @@ export async function askForKata(
     title: given.title ?? (await type("Title: what it is, in a few words", "title")),
     chapter: given.chapter ?? (await chapter()),
     kind: given.kind ?? (await choose("What kind of kata?", "kind")),
-    level: given.level ?? (await choose("Which level?", "level")),
-    difficulty: given.difficulty ?? (await choose("How difficult?", "difficulty")),
+    level: given.level ?? (await choose("Which difficulty?", "level")),
+    difficulty: given.difficulty ?? (await choose("How difficult, from 1 to 5?", "difficulty")),
     minutes: given.minutes ?? (await type("Minutes for a prepared candidate", "minutes")),
     plan: given.plan ?? (await type("Place in the 35-day plan, week.day", "plan")),
   };
