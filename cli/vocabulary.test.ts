@@ -23,6 +23,8 @@ const RETIRED = [
   "(?:solves?|count) this level",
   "level by level",
   "(?:scope|draw|trace|review|defend) stage",
+  // A statement is a step in SQL or Redis. What a kata asks for is its task.
+  "(?:kata's|exercise's|read a|hints to the) statement",
 ];
 /** A value or an option's placeholder that is called a level, as in `${seniority} level` and `--level <level>`. */
 const VALUE_AS_LEVEL = /(?<=^|\}) level(?:[.,`<]| or | in |$)|<level>/gm;

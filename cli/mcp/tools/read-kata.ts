@@ -11,7 +11,7 @@ export const READ_KATA = defineTool({
   name: "read_kata",
   title: "Read a kata",
   description:
-    "Returns your rules as a tutor, a coding exercise's statement, the user's code and their hints.",
+    "Returns your rules as a tutor, a coding exercise's task, the user's code and their hints.",
   input: z.strictObject({
     kata: z
       .string()

@@ -38,7 +38,7 @@ export function helpTexts({
   areEstimatesSkipped,
   estimates,
 }: WorksheetReport): string[] {
-  const repairs = repairsByKata === 1 ? "1 repair" : `${repairsByKata} repairs`;
+  const repairs = repairsByKata === 1 ? "1 fix" : `${repairsByKata} fixes`;
   const blank = estimates.rows.filter(({ status }) => status === "blank").length;
   return [
     repairsByKata > 0 &&

@@ -75,7 +75,7 @@ describe.for(["terminal", "page"] as const)("the %s", (frontEnd) => {
     const losses = [...text.matchAll(/−([\d.]+)/g)].map(([, it]) => Number(it));
     expect(losses.length).toBeGreaterThan(1);
     expect(losses.reduce((a, b) => a + b, score)).toBeCloseTo(100, 6);
-    expect(text).toContain("kata showed you 1 repair.");
+    expect(text).toContain("kata showed you 1 fix.");
   });
 
   test("keeps the score of a finished round", () => {

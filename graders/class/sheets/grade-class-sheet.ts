@@ -26,8 +26,8 @@ const NOTES = {
   explained: "In a class, an explanation closes a challenge only with the teacher's override.",
   repairs: (count: number): string =>
     count === 1
-      ? "The worksheet says that kata showed its author 1 repair."
-      : `The worksheet says that kata showed its author ${count} repairs.`,
+      ? "The worksheet says that kata showed its author 1 fix."
+      : `The worksheet says that kata showed its author ${count} fixes.`,
   ruled: (ids: readonly string[], before: number): string =>
     `The teacher has overridden kata's result for ${ids.join(", ")}. The findings and the parts' points are from before that, when the worksheet had ${before} points.`,
 };

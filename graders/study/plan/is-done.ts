@@ -25,7 +25,7 @@ export const GOALS: Readonly<Record<PlanItem["kind"], string>> = {
   sketch:
     "Try the estimates or skip them. Draw a few boxes, trace one request through them, and open Review.",
   worksheet:
-    "Explain each choice aloud. Take about 30 minutes to scope, draw, trace and review, and the rest to repair and defend. When your time is up, go on to our walk-through, even if you have not finished.",
+    "Explain each choice aloud. Take about 30 minutes to scope, draw, trace and review, and the rest to fix and defend. When your time is up, go on to our walk-through, even if you have not finished.",
   "walk-through":
     "Start from a simple design. At each stage, see what breaks, and fix it on the board.",
   drills: "Short questions on your weakest skill, and on the problems that you have met.",

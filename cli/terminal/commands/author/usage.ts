@@ -104,11 +104,11 @@ export const DOCS = {
   summary: "update the generated parts of the docs",
   options: [
     { flags: "--check", help: "write nothing; exit 1 when something is out of date" },
-    { flags: "--python", help: "only the Python stubs, statements and interfaces (quick)" },
+    { flags: "--python", help: "only the Python stubs, tasks and interfaces (quick)" },
   ],
   examples: [
     "kata author docs",
-    "kata author docs lru-cache   only its statement",
+    "kata author docs lru-cache   only its task",
     "kata author docs --check",
   ],
 } as const satisfies Usage;

@@ -46,7 +46,7 @@ export const START = {
 export const SHOW = {
   name: "show",
   positional: "[slug] [section]",
-  summary: "read a statement, a lesson or the glossary",
+  summary: "read a task, a lesson or the glossary",
   options: [
     {
       flags: "--html",

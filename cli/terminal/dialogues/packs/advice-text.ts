@@ -38,7 +38,7 @@ const SUMMARIES: readonly Summary[] = [
     covers: ({ check, file }, { paths }) => check === "files" && file === paths.bench,
   },
   {
-    text: "Add hints to the statement. Without them, kata hint has nothing to show.",
+    text: "Add hints to the task. Without them, kata hint has nothing to show.",
     covers: ({ check, file }) =>
       check === "statement" && parseStatement(readFileSync(file, "utf8")).hints.length === 0,
   },

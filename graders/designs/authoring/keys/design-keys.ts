@@ -21,7 +21,7 @@ export const DESIGN_PARTS: readonly DescribedPart[] = [
     challenges:
       "The problem's five to seven hard parts, each of which gets a state in the verdict. Without them, kata uses a general list.",
     headlines:
-      'What the whiteboard calls a failure, in about seven words that name no repair: `{ "race.seats": "Two fans get one seat" }`. The keys are `race.<data>`, `twice.<data>`, `twice.provider`, `stale.<data>`, `crash.<request>`, `claim.<id>`, `incident.<id>`, `question.<id>` and `flaw.<request>.<place in the list, from 0>`. A list of two texts also replaces the sentence below the headline.',
+      'What the whiteboard calls a failure, in about seven words that name no fix: `{ "race.seats": "Two fans get one seat" }`. The keys are `race.<data>`, `twice.<data>`, `twice.provider`, `stale.<data>`, `crash.<request>`, `claim.<id>`, `incident.<id>`, `question.<id>` and `flaw.<request>.<place in the list, from 0>`. A list of two texts also replaces the sentence below the headline.',
     leadEstimates:
       "The estimates that decide something in the design. Only these earn points, a timed interview asks for three of them, and the others become optional practice. By default, all earn points.",
     lookups:

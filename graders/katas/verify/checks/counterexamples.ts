@@ -15,7 +15,7 @@ export const counterexamples: EvidenceCheck = {
           check: "counterexamples",
           ...wrong.place,
           message: `the reference fails the shrunk counterexample of ${wrong.name}: ${how}`,
-          fix: "If the statement forbids this input, rule it out with fc.pre in the model or a referee. If not, fix the reference or the spec.",
+          fix: "If the task forbids this input, rule it out with fc.pre in the model or a referee. If not, fix the reference or the spec.",
           about: wrong.name,
           ...((record === undefined || record.outcome === "too-slow") && { timing: "clear" }),
         };

@@ -26,7 +26,7 @@ export const narrowPools: EvidenceCheck = {
         line: 1,
         about: name,
         message: `outside of polish, ${name} is only ever ${values.map((it) => JSON.stringify(it)).join(", ")}`,
-        fix: "Draw it with arg.integer, arg.key, arg.wide or awkward. If the statement allows no more, waive this.",
+        fix: "Draw it with arg.integer, arg.key, arg.wide or awkward. If the task allows no more, waive this.",
       }));
   },
 };

@@ -47,7 +47,7 @@ function guideProblems({ kata, declared }: Evidence, { acts, keeps }: KataRound)
   return [
     ...[...new Set(missing)].map((rule) => ({
       message: `the mock interview checks rule ${rule}, but does not state it`,
-      fix: "Add it to rules, with the number that it has in the statement.",
+      fix: "Add it to rules, with the number that it has in the task.",
     })),
     ...[...new Set(hinted)]
       .filter((id) => !tests.includes(id))

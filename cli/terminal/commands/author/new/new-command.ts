@@ -70,7 +70,7 @@ export async function run(ctx: CliContext, args: ArgsOf<typeof NEW>): Promise<Ex
       `These files are an example, not your kata yet: ${example}.`,
       ...(isClassUnused ? ["It exports only functions, so --class was not used."] : []),
       "",
-      "1. Write your interface in stub.ts, and your statement in README.md.",
+      "1. Write your interface in stub.ts, and your task in README.md.",
       "2. Write solution.ts, and change the spec as its comments say.",
       ...(pack === undefined ? BUILT_IN_STEPS : PACK_STEPS),
       "",
