@@ -67,7 +67,7 @@ const NETWORK = { bytesPerSecond: 625 * MB };
 const SERVER = { ...NETWORK, connections: 100_000, waitingCalls: 2_000 };
 const DISK = { ...NETWORK, role: "store", dollarsPerTB: 100 } as const;
 
-/** What one machine of each kind can do. docs/reference/capacities.md has the sources. */
+/** What one machine of each kind can do. docs/internals/capacity-sources.md has the sources. */
 export const CAPACITIES: Readonly<Record<BoxKind, Capacity>> = {
   client: { role: "outside", latencyMs: 0 },
   cdn: { role: "proxy", latencyMs: 20 },

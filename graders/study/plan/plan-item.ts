@@ -1,6 +1,6 @@
 import type { PlanDay } from "./plan-schema.ts";
 
-/** How long the steps take that have no estimate of their own. docs/reference/progress.md gives the basis. */
+/** Minutes for steps with no estimate of their own. `worksheet` assumes 24 s for each action of a newcomer. */
 export const STEP_MINUTES = {
   sketch: 5,
   worksheet: 40,

@@ -8,7 +8,7 @@ export const RESULT_LIMITS = { name: 60, note: 1000, quote: 2000, answers: 100 }
 const Note = z.string().max(RESULT_LIMITS.note);
 const Quoted = z.string().max(RESULT_LIMITS.quote);
 
-/** A friend's feedback on an interview. This is input from another person. See docs/reference/files.md. */
+/** A friend's feedback on an interview. This is input from another person. */
 export const FriendResult = z.object({
   version: z.literal(1),
   round: RoundTerms,
