@@ -35,6 +35,12 @@ test.each<[string, string, string, ExpectedFinding[]]>([
   ["the webhook lacks the step too", CHARGE, WEBHOOK, MISSING],
   ["nobody calls the provider, so no webhook comes", ACCEPT, `${WEBHOOK} + write ledger`, MISSING],
   ["a worker polls for the row", ACCEPT, POLL, []],
+  [
+    "the worker polls for a value that the row never has",
+    ACCEPT.replace("state=pending", "set=status:new"),
+    POLL.replace("state=pending", "where=status:charging"),
+    MISSING,
+  ],
   ["the worker passes the row over", ACCEPT.replace("pending", "done"), POLL, MISSING],
 ])("%s", (_, pay, jobs, expected) => {
   const verdict = judgeChanged("payments", { requests: { pay }, jobs });

@@ -1,4 +1,5 @@
 import { type Step, isDurableWrite, type Path, stepNameOf } from "../../model/design.ts";
+import { contradicts, isSameTable, valuesSetBy, valuesTestedBy } from "../../model/own-values.ts";
 import type { DesignTask } from "../../problem/design-parts.ts";
 import { joinJobs } from "./join-jobs.ts";
 
@@ -23,6 +24,7 @@ export function finishRequests(drawn: readonly Path[], requests: Requests): Path
       const lacking = countLacking(joined, request, requests);
       const [path, whole] = [paths[at], joined.find((it) => it.request === request)];
       if (lacking === 0 || path === undefined || whole === undefined) break;
+      if (neverFindsRow(job, path, jobs)) continue;
       const rest = continuation(path, job, Object.keys(deadlines));
       if (rest.length === 0 || (whole.openLine ?? job.openLine) !== undefined) continue;
       const longer = paths.with(at, { ...path, steps: [...path.steps, ...rest] });
@@ -46,6 +48,18 @@ function countLacking(paths: readonly Path[], request: string, requests: Request
         .length,
   );
   return Math.min(...counts);
+}
+
+/** Whether a job polls for a value that neither the request nor another job gives to the request's row. */
+function neverFindsRow(job: Path, request: Path, jobs: readonly Path[]): boolean {
+  const [poll] = job.steps;
+  if (poll?.verb !== "read") return false;
+  const writes = [request, ...jobs.filter((it) => it !== job)]
+    .flatMap(({ steps }) => steps)
+    .filter((it) => it.verb === "write" && isSameTable(it, poll));
+  return valuesTestedBy(poll).some((tested) =>
+    writes.every((it) => contradicts(valuesSetBy(it), tested)),
+  );
 }
 
 /** Copies a job's steps as a continuation of a request. Empty if the request does not trigger the job. */

@@ -7,6 +7,7 @@ import {
   isParallel,
   precedesReply,
 } from "../../model/design.ts";
+import { commitTogether } from "../../model/retry-keys.ts";
 import { hasFact } from "../../problem/products.ts";
 import { CHANGE_ANSWER, type Message } from "../../text/message.ts";
 import { capitalized, theRequest } from "../../text/phrases.ts";
@@ -166,4 +167,15 @@ export function unawaitedWrite(effect: Step, route: Route): Finding[] {
       kept,
     ),
   ];
+}
+
+/** Finds a reply in the middle of the transaction of `first`. A crash then rolls back what the caller was told is stored. */
+export function replyBeforeCommit(first: Step, effect: Step, route: Route): Finding | undefined {
+  if (!first.isBeforeReply || route.task?.isInternal === true) return undefined;
+  const writes = route.steps.filter((it) => it.verb === "write" && it.parent === first.parent);
+  const late = writes.find(
+    (it) => !precedesReply(it) && it.line > first.line && commitTogether(first, it, writes),
+  );
+  const params = { request: route.request ?? "", ...reportedStep(effect) };
+  return late && gate({ rule: "answer-before-disk", params }, late);
 }

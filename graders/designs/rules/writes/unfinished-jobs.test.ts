@@ -42,3 +42,14 @@ test("a relay may delete an outbox row only once it has sent the message", () =>
   expect(gatesWith(send, remove)).toEqual([]);
   expect(gatesWith(remove, send)).toMatchObject([fails("job-done-too-early", { data: "outbox" })]);
 });
+
+test.each([
+  [":rowId", []],
+  [":nextRowId", [asksFor("state")]],
+])("a later write of the row %s decides whether the first is only a lease", (id, expected) => {
+  const job = `${FIND}
+    Worker->>DB: update rows set owner = :worker where id = :rowId
+    Worker->>Search: write index
+    Worker->>DB: update rows set owner = :worker where id = ${id}`;
+  expect(gatesOf({ putTask, put, job })).toMatchObject(expected);
+});

@@ -11,7 +11,9 @@ import {
   stepNameOf,
   stepsBefore,
 } from "../../model/design.ts";
+import { isKeyName, rowTestsOf } from "../../model/row-tests.ts";
 import type { Message } from "../../text/message.ts";
+import { isSameName } from "../../text/names.ts";
 import { ask } from "../ask.ts";
 import { type Finding, gate } from "../check.ts";
 import { defineMessage } from "../rule.ts";
@@ -53,7 +55,7 @@ export function unfinishedJob(blueprint: Blueprint, route: Route): Finding[] {
     const later = steps.slice(at + 1).filter((step) => isSameRun(step, mark));
     const isClosed = mark.attributes.state === "done" || mark.isDelete === true;
     // If the job writes the row again later, this write only leases it.
-    if (!isClosed && later.some((step) => stepNameOf(step) === stepNameOf(mark))) continue;
+    if (!isClosed && later.some((step) => mayWriteSameRow(step, mark))) continue;
     let isInTransaction = true;
     for (const step of later) {
       const isWork =
@@ -76,6 +78,21 @@ export function unfinishedJob(blueprint: Blueprint, route: Route): Finding[] {
     }
   }
   return [];
+}
+
+/** Whether two writes go to one table, and do not pick their rows by different names, such as `:driverId` and `:nextDriverId`. */
+function mayWriteSameRow(a: Step, b: Step): boolean {
+  const [names = [], others = []] = [a, b].map(({ statement }) =>
+    statement?.kind === "access"
+      ? rowTestsOf(statement).equalities.flatMap(({ column, value }) =>
+          isKeyName(column) && value.kind === "param" ? { column, name: value.name } : [],
+        )
+      : [],
+  );
+  const differs = names.some(({ column, name }) =>
+    others.some((it) => isSameName(it.column, column) && !isSameName(it.name, name)),
+  );
+  return stepNameOf(a) === stepNameOf(b) && !differs;
 }
 
 /** The read by which a polling job found its row, if the write `mark` may hide that row from the next poll. */
