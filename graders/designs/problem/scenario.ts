@@ -82,7 +82,7 @@ export const ScenarioCall = z.strictObject({
 });
 export type ScenarioCall = z.infer<typeof ScenarioCall>;
 
-export const Wait = z.strictObject({ wait: Amount });
+export const Wait = z.strictObject({ wait: Amount, with: InputValues.optional() });
 export const JobsRun = z.strictObject({ jobs: z.literal(true) });
 
 /** A call, a clock jump during which the design's jobs run on their timers, or a run of every job now. */

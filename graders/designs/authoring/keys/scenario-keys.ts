@@ -83,7 +83,10 @@ export const SCENARIO_PARTS: readonly DescribedPart[] = [
     with: "The inputs that differ from their usual values.",
     mayCrash: "Whether the server may crash after any statement of this call.",
   }),
-  part("Wait in a scenario", Wait, { wait: "How far the clock jumps, such as `2 * holdTime`." }),
+  part("Wait in a scenario", Wait, {
+    wait: "How far the clock jumps, such as `2 * holdTime`.",
+    with: "The inputs that differ for the jobs that run during this wait.",
+  }),
   part("Jobs in a scenario", JobsRun, { jobs: "Runs every job of the design now." }),
   part("Race in a scenario", Race, {
     race: "Two or three threads, each a list of steps.",

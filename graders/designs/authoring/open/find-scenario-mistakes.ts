@@ -104,6 +104,9 @@ function inScenario(scenario: Scenario, setup: ScenarioSetup, place: Place): Pla
       ? unknown([call], Object.keys(setup.requests), SIGNED, steps)
       : unknown(Object.keys(values), inputs, `an input of ${call}`, steps);
   };
+  const ofWaits = scenario.steps
+    .flatMap((it) => ("race" in it ? it.race.flat() : it))
+    .flatMap((it) => ("wait" in it ? Object.keys(it.with ?? {}) : []));
   const unmatched = (["never", "must"] as const).flatMap((key) =>
     scenario[key]
       .flatMap(({ of }) => of)
@@ -127,6 +130,7 @@ function inScenario(scenario: Scenario, setup: ScenarioSetup, place: Place): Pla
       "with",
     ]),
     ...calls.flatMap(ofCall),
+    ...unknown(ofWaits, setup.jobInputs ?? [], "an input of the jobs", [...place, "steps"]),
     ...ofEffects,
     ...unmatched,
   ];

@@ -31,8 +31,9 @@ const REORDERINGS: ReadonlySet<Edit["kind"]> = new Set(["no-wait", "early-reply"
 const STEP_VERBS = wordList("read write delete send call relay deliver push hold work");
 const OPERATION = new RegExp(String.raw`^${anyOf(STEP_VERBS)}\b`);
 const BLOCK_START = /^\s*(?:loop|opt|alt|par|critical|break|rect)\b/;
-const LAST_TEST = /^(.*: update (\w+) set .* where (?:[^()]|\([^()]*\))+) and (\(.*\)|[^()]+)$/;
-const STATEMENT = /^(?:insert|update) \w+ set /;
+const LAST_TEST = /^(.*[:+] update (\w+) set .* where (?:[^()]|\([^()]*\))+) and (\(.*\)|[^()]+)$/;
+const BEFORE_NEXT_UPDATE = /(?= \+ update )/;
+const STATEMENT = /^(?:insert|update) \w+ set /i;
 const TABLE = /^- ([^(]+)\((.*)\)$/;
 
 /** Generates the mutants of a design file, whose tables are written as `- name(column, index (column))`. */
@@ -83,12 +84,16 @@ function stepMutants(lines: readonly string[], at: number, isJob: boolean): Muta
   return mutants;
 }
 
-/** Deletes the last test of an update's condition, which follows the tests that find the row. */
+/** Deletes the last test of each update's condition, which follows the tests that find the row. */
 function conditionMutants(lines: readonly string[], at: number): Mutant[] {
-  const [, kept, table, test] = LAST_TEST.exec(lines[at] ?? "") ?? [];
-  if (kept === undefined) return [];
-  const change = `the update of \`${table}\` does not test \`${test}\``;
-  return [{ ...replacing(lines, at, kept), kind: "attribute", name: "guard", change }];
+  const updates = (lines[at] ?? "").split(BEFORE_NEXT_UPDATE);
+  return updates.flatMap((update, place): Mutant | [] => {
+    const [, kept, table, test] = LAST_TEST.exec(update) ?? [];
+    if (kept === undefined) return [];
+    const edit = replacing(lines, at, updates.with(place, kept).join(""));
+    const change = `the update of \`${table}\` does not test \`${test}\``;
+    return { ...edit, kind: "attribute", name: "guard", change };
+  });
 }
 
 /** Stretches a `loop every …`. Also deletes the whole job, or in a request only the batching. */

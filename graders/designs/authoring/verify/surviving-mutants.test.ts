@@ -15,6 +15,10 @@ const HARMFUL = {
     "book: `push` from Socket servers to Driver is deleted",
     "`drivers` has no column `status`",
     "accept: `update drivers + update trips` is split into two transactions",
+    "book: `update drivers + update trips` is split into two transactions",
+    "book: the update of `trips` does not test `status = 'requested'`",
+    "Ask the next driver: the update of `trips` does not test `status = 'requested'`",
+    "accept: the update of `drivers` does not test `currentTripID = :tripId`",
     "finish: `write trips + write assignments + write outbox` is split into two transactions",
     "`payments` has no column `status`",
     "`positions` has no column `cell`",
@@ -59,8 +63,7 @@ const HARMFUL = {
 /** Mutants that can break a guarantee and still pass. */
 const KNOWN_GAPS = {
   uber: [
-    "Ask the next driver: `read trips` from Matcher to Trips DB is deleted",
-    "`drivers` has no column `driverID`",
+    "Ask the next driver: the update of `drivers` does not test `currentTripID = :currentTripID`",
   ],
   twitter: ["`feedEntries` has no column `userID`"],
   whatsapp: [
@@ -102,7 +105,7 @@ const KNOWN_GAPS = {
 const AMBIGUOUS: Record<string, string[]> = {
   uber: [
     "book: `deliver` from Kafka to Matcher is deleted",
-    "Ask the next driver: `push` from Socket servers to Driver is deleted",
+    "accept: the update of `trips` does not test `status = 'offered'`",
     "Ask the next driver: `read positions` from Matcher to Geo index is deleted",
   ],
   netflix: ["upload: `write pieces` from Transcoder to Catalog DB is deleted"],
@@ -125,12 +128,10 @@ const AMBIGUOUS: Record<string, string[]> = {
 
 /** Mutants that lose points but pass, because no challenge depends on the column. */
 const FORMALITIES: Record<string, string[]> = {
-  uber: ["`trips` has no column `customerID`", "`trips` has no column `driverID`"],
   twitter: ["`tweets` has no column `content`"],
   whatsapp: ["`messages` has no column `content`", "`messages` has no column `senderID`"],
   netflix: ["`positions` has no column `offsetSeconds`"],
   "url-shortener": ["`links` has no column `originalURL`", "`links` has no column `userID`"],
-  "online-auction": ["`bids` has no column `bidderID`"],
   "online-judge": ["`submissions` has no column `problemID`"],
   "doc-assistant": ["`chunks` has no column `docID`"],
 };

@@ -199,7 +199,7 @@ export class ScenarioMachine implements Machine<State, Choice> {
     if (task.kind === "job") {
       const session = `job ${at}`;
       const given = {
-        ...this.schedule.jobInputs,
+        ...task.given,
         ...this.#newIds(task.program, `${state.phase}-${at}-${next}`),
       };
       return {

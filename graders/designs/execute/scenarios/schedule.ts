@@ -10,8 +10,13 @@ import type { Values } from "./world.ts";
 
 export type Task =
   | { readonly kind: "call"; readonly call: number }
-  /** A run that is optional is tried both ways. */
-  | { readonly kind: "job"; readonly program: number; readonly isOptional?: true }
+  | {
+      readonly kind: "job";
+      readonly program: number;
+      readonly given: Values;
+      /** A run that is optional is tried both ways. */
+      readonly isOptional?: true;
+    }
   | { readonly kind: "clock"; readonly seconds: number };
 
 export interface PlannedCall extends ScenarioCall {
@@ -32,7 +37,6 @@ export interface PlannedCall extends ScenarioCall {
 export interface Schedule {
   readonly scenario: Scenario;
   readonly calls: readonly PlannedCall[];
-  readonly jobInputs: Values;
   /** What happens, in order. The threads of one phase run at the same time. */
   readonly phases: readonly (readonly (readonly Task[])[])[];
 }
@@ -52,9 +56,12 @@ export function scheduleOf(
   const effects = plan.programs.flatMap(({ code }) =>
     code.flatMap((it) => (it.op === "effect" && it.effect?.name) || []),
   );
+  const jobInputs = (own: ScenarioCall["with"]): Values =>
+    only(jobNames, inputsOf({ by: "", with: { ...scenario.with, ...own } }, 0, setup, valueOf));
+  const given = jobInputs({});
   const tasksOf = (event: ScenarioEvent, isAtOnce = false): Task[] => {
-    if ("jobs" in event) return jobs.map(({ program }) => ({ kind: "job", program }));
-    if ("wait" in event) return tasksDuring(valueOf(event.wait), jobs);
+    if ("jobs" in event) return jobs.map(({ program }) => ({ kind: "job", program, given }));
+    if ("wait" in event) return tasksDuring(valueOf(event.wait), jobs, jobInputs(event.with));
     const { follows: earlier, answers, inputs: names = [] } = setup.requests[event.call] ?? {};
     const follows = calls.findLastIndex(({ call, by }) => call === earlier && by === event.by);
     const inputs = inputsOf(
@@ -75,21 +82,29 @@ export function scheduleOf(
     return [{ kind: "call", call: calls.length - 1 }];
   };
   // A timer's phase is unknown, so each job may also run just as a wait ends, however long its period is.
-  const lastRuns = jobs.map(({ program }): Task => ({ kind: "job", program, isOptional: true }));
+  const lastRuns = (own: ScenarioCall["with"]): Task[] =>
+    jobs.map(({ program }) => ({ kind: "job", program, given: jobInputs(own), isOptional: true }));
   // Like a call, a round of jobs comes a second after the step before it.
   const pause: Task[] = jobs.length === 0 ? [] : [{ kind: "clock", seconds: 1 }];
   const phases = scenario.steps.map((step) =>
     "race" in step
       ? step.race.map((it) => it.flatMap((event) => tasksOf(event, step.atOnce)))
-      : [[...("jobs" in step ? pause : []), ...tasksOf(step), ...("wait" in step ? lastRuns : [])]],
+      : [
+          [
+            ...("jobs" in step ? pause : []),
+            ...tasksOf(step),
+            ...("wait" in step ? lastRuns(step.with) : []),
+          ],
+        ],
   );
-  const jobInputs = only(jobNames, inputsOf({ by: "", with: scenario.with }, 0, setup, valueOf));
   // A job that makes a request's call to the provider runs once more, since the outcome includes that call.
   const callsProvider = ({ program }: { program: number }): boolean =>
     plan.programs[program]?.code.some((it) => it.op === "effect" && it.action !== undefined) ===
     true;
-  const last = jobs.filter(callsProvider).map(({ program }): Task => ({ kind: "job", program }));
-  return { scenario, calls, jobInputs, phases: [...phases, [last]] };
+  const last = jobs
+    .filter(callsProvider)
+    .map(({ program }): Task => ({ kind: "job", program, given }));
+  return { scenario, calls, phases: [...phases, [last]] };
 }
 
 /**
@@ -99,6 +114,7 @@ export function scheduleOf(
 function tasksDuring(
   seconds: number,
   jobs: readonly { program: number; everySeconds: number }[],
+  given: Values,
 ): Task[] {
   const runs = jobs
     .flatMap(({ program, everySeconds }) =>
@@ -108,7 +124,7 @@ function tasksDuring(
     .toSorted((a, b) => a.atSeconds - b.atSeconds);
   const tasks = runs.flatMap(({ program, atSeconds }, at): Task[] => [
     { kind: "clock", seconds: atSeconds - (runs[at - 1]?.atSeconds ?? 0) },
-    { kind: "job", program },
+    { kind: "job", program, given },
   ]);
   return [...tasks, { kind: "clock", seconds: seconds - (runs.at(-1)?.atSeconds ?? 0) }];
 }
