@@ -56,13 +56,6 @@ describe("a write that nobody waits for", () => {
     ]);
   });
 
-  test.each([
-    ["API-->>Client: 201\nAPI->>DB: write outbox [commit=together]", [fails("answer-before-disk")]],
-    ["API->>DB: write outbox [commit=together]\nAPI-->>Client: 201", []],
-  ])("an answer waits for its transaction's last write: %j", (steps, expected) => {
-    expect(gatesOf({ put: `${WRITE}\n${steps}` })).toMatchObject(expected);
-  });
-
   test("an answer waits for no other branch of `par`", () => {
     const crashesWith = (steps: string) => {
       const click = `Browser->>Balancer: click

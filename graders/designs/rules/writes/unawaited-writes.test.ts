@@ -33,3 +33,10 @@ test.for([
   expect(fault.params).toMatchObject({ step: "write index" });
   expect(textOf(fault, "terminal")).toContain("nothing will ever delete `index`");
 });
+
+test.each([
+  ["API-->>Client: 201\nAPI->>DB: write outbox [commit=together]", [fails("answer-before-disk")]],
+  ["API->>DB: write outbox [commit=together]\nAPI-->>Client: 201", []],
+])("a reply waits for its transaction's last write: %j", (steps, expected) => {
+  expect(gatesOf({ put: `API->>DB: write rows\n${steps}` })).toMatchObject(expected);
+});
