@@ -109,3 +109,35 @@ test("a lock that is taken after the insert passes only in the same transaction"
     ).design.challenges[0]?.state;
   expect([stateWith("", ""), stateWith("BEGIN; ", "; COMMIT")]).toEqual(["needs-answer", "passed"]);
 });
+
+describe("an update before the step that turns the loser away", () => {
+  const ROW = "WHERE roomId = :roomId AND slot = :slot";
+  const LOCK = "INSERT INTO locks (roomId, slot) VALUES (:roomId, :slot)";
+  const TAKE = `UPDATE bookings SET userId = :userId ${ROW}`;
+  const SELL = `UPDATE bookings SET seats = seats - 1 ${ROW}`;
+  const UNDO = `UPDATE bookings SET seats = seats + 1 ${ROW}`;
+  const KEPT = ["failed", "The loser's update stays"];
+  const PASSED = ["passed", "replayed"];
+
+  test.for([
+    [[TAKE, LOCK], KEPT],
+    [[SELL, LOCK], KEPT],
+    [[`BEGIN; ${TAKE}; COMMIT`, LOCK], KEPT],
+    [[`BEGIN; ${TAKE}`, `${LOCK}; COMMIT`], PASSED],
+    [[LOCK, TAKE], PASSED],
+    [[UNDO, LOCK], PASSED],
+    [[SELL, LOCK, "alt duplicate", UNDO, "API-->>Client: 409", "end"], PASSED],
+    [[UNDO, LOCK, "alt duplicate", SELL, "API-->>Client: 409", "end"], PASSED],
+  ])("%j", ([lines = [], expected]) => {
+    const { challenges, checks } = checkOwnQuestion(
+      ownCalendar(
+        [BOOKINGS, "bookings(roomId pk, slot pk, userId, seats)\nlocks(roomId pk, slot pk)"],
+        steps(...lines.map((it) => (/^[A-Z]+[ ;]/.test(it) ? `API->>Rooms: ${it}` : it))),
+      ),
+    ).design;
+    const [got] = checks
+      .flatMap(({ faults }) => faults)
+      .flatMap((it) => (it.rule === "scenario-fails" ? it.params.got : []));
+    expect([challenges[0]?.state, got ?? challenges[0]?.basis]).toEqual(expected);
+  });
+});

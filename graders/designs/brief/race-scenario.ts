@@ -104,7 +104,7 @@ function hasSeveralSuccesses({ blueprint }: Draft, request: string): boolean {
     .some((it) => it.length > 1);
 }
 
-/** Whether a later write can turn the caller away after an insert that no key protects has been committed. */
+/** Whether a later write can turn the caller away after an upsert, or an insert that no key protects, has been committed. */
 function mayLoseLater(draft: Draft, request: string, write: Step): boolean {
   const { statement, attributes, transaction, name } = write;
   const set = statement?.kind === "access" ? statement.set : [];
@@ -112,7 +112,8 @@ function mayLoseLater(draft: Draft, request: string, write: Step): boolean {
     set.some((it) => isSameName(it.column, column) && it.value.kind === "param");
   const { keys = [] } = draft.blueprint.design.keys.model.placements.get(name)?.[0]?.table ?? {};
   const isKeyed = keys.some(({ kind, columns }) => kind !== "index" && columns.every(isSent));
-  if (attributes.mode !== "insert" || isKeyed || transaction !== undefined) return false;
+  const keepsRow = attributes.mode === "insert" ? !isKeyed : attributes.mode === "overwrite";
+  if (!keepsRow || transaction !== undefined) return false;
   const steps = stepsOf(draft, request);
   return steps
     .slice(steps.indexOf(write) + 1)
@@ -125,7 +126,10 @@ function scenariosOf({ request, shared }: BriefGuarantee, values: Scenario["with
   const common = {
     expected: "One of them wins",
     with: values,
-    never: [{ count: "successes", of: [{}], above: 1, got: "Both win" }],
+    never: [
+      { count: "successes", of: [{}], above: 1, got: "Both win" },
+      { count: "keptUpdates", of: [{}], above: 0, got: "The loser's update stays" },
+    ],
     must: [{ count: "successes", of: [{}], atLeast: 1, got: "Nobody wins" }],
   } satisfies Partial<Scenario>;
   return [

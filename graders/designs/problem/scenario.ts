@@ -105,8 +105,11 @@ export const CountedEffects = z.strictObject({
 export type CountedEffects = z.infer<typeof CountedEffects>;
 
 const Observation = {
-  /** `lostPayments` are calls that were refused, although the provider has kept their money. */
-  count: z.enum(["successes", "refusals", "lostPayments"]).default("successes"),
+  /**
+   * `lostPayments` are calls that were refused, although the provider has kept their money. `keptUpdates` are calls that
+   * were refused after their update of contested data had committed.
+   */
+  count: z.enum(["successes", "refusals", "lostPayments", "keptUpdates"]).default("successes"),
   /** The calls and the effects that count. By default, all calls do. */
   of: z.array(z.union([CountedCalls, CountedEffects])).default([{}]),
   /** What happened instead of the expected outcome: "Both get it". */

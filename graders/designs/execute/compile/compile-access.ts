@@ -5,6 +5,7 @@ import { constant } from "../../model/expressions.ts";
 import type { WrittenEntity } from "../../model/written-entity.ts";
 import { canRunCommand, unsupportedInScript } from "../redis/redis.ts";
 import { type Schema, unsupportedIn } from "../tables/database.ts";
+import { claimOf } from "./claims.ts";
 import { expressionsIn, mapExpr } from "./map-expressions.ts";
 import { type CommandInstruction, nameKey, type StatementInstruction } from "./program.ts";
 import type { Resolved, ResolvedSource } from "./resolve-source.ts";
@@ -17,6 +18,8 @@ export interface Context {
   readonly selection: Selection;
   /** Whether a scenario looks at what the provider has charged. */
   readonly observesMoney: boolean;
+  /** The inputs that all callers have in common, if a scenario looks at what a loser leaves behind. */
+  readonly sharedInputs: ReadonlySet<string> | undefined;
   readonly schemas: Readonly<Record<string, Schema>>;
   readonly needed: ReadonlyMap<WrittenEntity, ReadonlySet<string>>;
   /** The Redis keys whose values some step reads. */
@@ -111,7 +114,7 @@ export function cannotRun(codes: readonly string[], line: number): OpenPoint[] {
 function compileStatement(
   source: ResolvedSource,
   access: Resolved & { kind: "statement" },
-  { blueprint, schemas, needed }: Context,
+  { blueprint, schemas, needed, sharedInputs }: Context,
   common: Common,
 ): Compiled {
   const { line, to } = common;
@@ -145,9 +148,11 @@ function compileStatement(
     ...missingKeyParts(access, schema, blueprint),
     ...cannotRun(unsupportedIn(schema, statement), line),
   ];
+  const unrun = set.filter((it) => !runs(it));
+  const claim = claimOf(source, access, blueprint, sharedInputs);
   return {
     points,
-    instruction: { ...common, op: "statement", statement, unrun: set.filter((it) => !runs(it)) },
+    instruction: { ...common, op: "statement", statement, unrun, ...(claim && { claim }) },
   };
 }
 

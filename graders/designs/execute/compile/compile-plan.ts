@@ -7,6 +7,7 @@ import type { Challenge } from "../../problem/challenge.ts";
 import { requestsOf } from "../../problem/scenario-calls.ts";
 import { diagnosticKey } from "../../text/diagnostic.ts";
 import type { Schema } from "../tables/database.ts";
+import { sharedInputsOf } from "./claims.ts";
 import { cannotRun, type Context } from "./compile-access.ts";
 import { SourceCompiler } from "./compile-source.ts";
 import { carriedInputsOf, effectsUsedBy } from "./effects.ts";
@@ -86,6 +87,7 @@ export function compilePlan(blueprint: Blueprint, challenge: Challenge): Compila
         .map(({ data }) => data),
     ),
     carriedInputs: carriedInputsOf(blueprint, scenarios, sources),
+    sharedInputs: sharedInputsOf(scenarios),
     observesMoney: scenarios.some(({ never, must }) =>
       [...never, ...must].some(({ count }) => count === "lostPayments"),
     ),

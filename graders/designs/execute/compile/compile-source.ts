@@ -258,7 +258,7 @@ export class SourceCompiler {
         this.code.push({ op: replies.length > 0 ? "finish" : "stop" });
       if (typeof test === "string") break;
       jumps.push(this.code.push({ op: "jump", to: at }) - 1);
-      const guardsWrite = stepsIn(this.#context, nodes).some(
+      const writes = stepsIn(this.#context, nodes).some(
         (it) => it.isWrite && !(it.kind === "command" && setsExpiry(it.name)),
       );
       const instruction: TestInstruction = {
@@ -268,7 +268,7 @@ export class SourceCompiler {
         when: test,
         isNegated: false,
         otherwise: this.code.length,
-        guardsWrite,
+        guardsWrite: writes && !replies.includes(false),
       };
       this.code[at] = instruction;
     }

@@ -94,6 +94,8 @@ export interface StatementInstruction extends StoreInstruction {
   readonly statement: Access;
   /** The assignments that no condition depends on, and whose values are unknown. They are only shown. */
   readonly unrun: readonly Assignment[];
+  /** What it does to contested data, if a scenario counts `keptUpdates`. */
+  readonly claim?: "takes" | "may undo";
   /** The names that the statement reads. */
   readonly reads: readonly string[];
 }
@@ -116,7 +118,7 @@ export interface TestInstruction {
   readonly isNegated: boolean;
   /** Where to go on if the test is not met. */
   readonly otherwise: number;
-  /** Whether the instructions that it then skips include a write. */
+  /** Whether the instructions that it then skips include a write, other than one that cleans up before a refusal. */
   readonly guardsWrite: boolean;
 }
 

@@ -33,6 +33,12 @@ export function mistakeIn(
     );
     return scene && { scene };
   }
+  if (broken.count === "keptUpdates") {
+    const scene = ofCall(own.find(({ event }) => event.ends === "refused and stored")).findLast(
+      ({ event: { instruction: it } }) => it?.op === "statement" && it.claim === "takes",
+    );
+    return scene && { scene };
+  }
   if (!("above" in broken) || broken.count === "refusals") {
     const refused = own.find(({ event }) => event.ends?.startsWith("refused"));
     // A call that follows a refused one is left out, so that refusal may be the cause.

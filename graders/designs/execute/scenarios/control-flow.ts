@@ -95,11 +95,12 @@ export function retry(turn: Turn): void {
 
 /** Turns the caller away, or in a job's loop gives up one row. */
 export function stop(turn: Turn): void {
-  const { loops, call, transactions, session, isCharged } = turn.process;
+  const { loops, call, transactions, session, isCharged, claim } = turn.process;
   const loop = call === undefined || turn.program.isPolling ? loops.at(-1) : undefined;
   if (loop === undefined) {
     releaseKeys(turn);
-    return turn.end(isCharged ? "refused and charged" : "refused");
+    if (isCharged) return turn.end("refused and charged");
+    return turn.end(claim?.isCommitted ? "refused and stored" : "refused");
   }
   for (const box of transactions.filter((it) => !loop.transactions.includes(it)))
     turn.world = sendControl(turn.plan, turn.world, box, ROLLBACK, session).world;

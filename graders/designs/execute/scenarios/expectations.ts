@@ -5,8 +5,9 @@ import type { CallState, Sent } from "./world.ts";
 
 const COUNTED: Record<Expectation["count"], readonly CallState[]> = {
   successes: ["succeeded"],
-  refusals: ["refused", "refused and charged"],
+  refusals: ["refused", "refused and charged", "refused and stored"],
   lostPayments: ["refused and charged"],
+  keptUpdates: ["refused and stored"],
 };
 
 /** What a run has shown so far. */

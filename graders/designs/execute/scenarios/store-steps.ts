@@ -54,8 +54,9 @@ export function runStatement(turn: Turn, it: StatementInstruction): void {
   const result: StepResult =
     outcome.kind === "error" ? outcome : { kind: isRead ? "read" : "changed", rows: count };
   turn.record(result, { examined, ...(stops && { stopsByDefault: true }) });
-  if (stops) stop(turn);
-  else if (!isRead) noteWrite(turn, it, isMiss && count === 0);
+  if (stops) return stop(turn);
+  if (!isRead) noteWrite(turn, it, isMiss && count === 0);
+  if (it.claim !== undefined && count > 0) noteClaim(turn, it);
 }
 
 export function runCommand(turn: Turn, it: CommandInstruction): void {
@@ -85,6 +86,10 @@ export function runControl(turn: Turn, { to, control }: Instruction & { op: "con
   turn.change({ transactions: control.action === "begin" ? [...others, to] : others });
   if (control.action === "rollback")
     turn.change({ isSuccess: process.isSuccess ?? false, unclearAt: undefined });
+  if (process.claim?.box === to && control.action !== "begin" && !process.claim.isCommitted) {
+    const isCommitted = control.action === "commit" && outcome.kind !== "error";
+    turn.change({ claim: isCommitted ? { box: to, isCommitted } : undefined });
+  }
   turn.record(outcome.kind === "error" ? outcome : { kind: "done" });
   if (outcome.kind === "error") stop(turn);
 }
@@ -182,4 +187,10 @@ function noteWrite(turn: Turn, { line, onMiss }: StoreInstruction, isMiss: boole
   if (isMiss && onMiss === "test") turn.change({ unclearAt: { line, isMiss } });
   else if (!isMiss && turn.process.unclearAt?.isMiss === false)
     turn.change({ unclearAt: undefined });
+}
+
+function noteClaim(turn: Turn, { to, claim }: StatementInstruction): void {
+  const { transactions, claim: earlier } = turn.process;
+  const isCommitted = earlier?.isCommitted === true || !transactions.includes(to);
+  turn.change({ claim: claim === "may undo" ? undefined : { box: to, isCommitted } });
 }

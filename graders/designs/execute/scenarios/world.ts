@@ -35,6 +35,8 @@ export interface Process {
   readonly unclearAt?: { readonly line: number; readonly isMiss: boolean } | undefined;
   /** Whether the provider has taken this call's money. */
   readonly isCharged?: boolean | undefined;
+  /** Its update that only a winner may keep. */
+  readonly claim?: { readonly box: string; readonly isCommitted: boolean } | undefined;
 }
 
 export interface Loop {
@@ -55,6 +57,7 @@ export type CallState =
   | "succeeded"
   | "refused"
   | "refused and charged"
+  | "refused and stored"
   | "crashed";
 
 /** An effect that has happened, such as an offer or a charge. */
