@@ -58,6 +58,23 @@ export function isSameTable(a: Step, b: Step): boolean {
   return a.to === b.to && a.name === b.name && a.name !== "";
 }
 
+/** The columns that two statements compare with different names, such as `:fromId` and `:toId`. */
+export function columnsPickedApart(a: Step, b: Step): string[] {
+  const others = namesComparedBy(b);
+  return namesComparedBy(a)
+    .filter(({ column, name }) =>
+      others.some((it) => isSameName(it.column, column) && !isSameName(it.name, name)),
+    )
+    .map(({ column }) => column);
+}
+
+function namesComparedBy({ statement }: Step): { column: string; name: string }[] {
+  if (statement?.kind !== "access") return [];
+  return rowTestsOf(statement).equalities.flatMap(({ column, value }) =>
+    value.kind === "param" && value.name !== "" ? { column, name: value.name } : [],
+  );
+}
+
 /** Whether a server makes a read on its own initiative, to find rows to work on. No call or message starts it. */
 export function isPoll(step: Step, { request }: Pick<Path, "request">): boolean {
   if (step.verb !== "read") return false;

@@ -24,6 +24,12 @@ const TRANSACTION: SplitTransaction = {
   partitionKey: "orderID",
   other: "stock",
 };
+const TRANSFER: SplitTransaction = {
+  box: "Wallet DB",
+  data: "accounts",
+  partitionKey: "accountID",
+  other: "accounts",
+};
 
 const MESSAGES = {
   "ask-shard-of-duplicate": defineMessage({
@@ -54,9 +60,12 @@ const MESSAGES = {
   }),
   "ask-shards-of-transaction": defineMessage({
     word: ({ box, data, partitionKey, other }: SplitTransaction): Message => ({
-      what: `${boxSubject(box)} partitions \`${data}\` by \`${partitionKey}\`, and one transaction writes both \`${data}\` and \`${other}\`. Where does the row of \`${other}\` live?`,
+      what:
+        data === other
+          ? `${boxSubject(box)} partitions \`${data}\` by \`${partitionKey}\`, and one transaction writes two of its rows. Where does the second row live?`
+          : `${boxSubject(box)} partitions \`${data}\` by \`${partitionKey}\`, and one transaction writes both \`${data}\` and \`${other}\`. Where does the row of \`${other}\` live?`,
     }),
-    examples: [TRANSACTION],
+    examples: [TRANSACTION, TRANSFER],
   }),
   "transaction-across-shards": defineMessage({
     skill: "partitioning",
@@ -64,6 +73,10 @@ const MESSAGES = {
       what: `A crash can leave \`${data}\` written and \`${other}\` not, because their rows are on different shards of ${box}.`,
       why: "Each shard commits by itself, so these writes are not one transaction.",
       hint: "Partition both by the same key, or write one of them first and let an outbox or a job finish the other.",
+      ...(data === other && {
+        what: `A crash can leave one row of \`${data}\` written and the other not, because they are on different shards of ${box}.`,
+        hint: "Use a store that commits across shards, or write one row first and let an outbox or a job finish the other.",
+      }),
       lesson: "atomicity",
       action: inEveryFrontEnd(
         "Change the design, and then take back what the step says about its shards.",
@@ -73,7 +86,7 @@ const MESSAGES = {
       "A crash splits a transaction",
       `One shard of ${p.box} commits, and the other does not.`,
     ],
-    examples: [TRANSACTION],
+    examples: [TRANSACTION, TRANSFER],
   }),
 };
 

@@ -4,6 +4,7 @@ import { partitionKeyOf } from "../../calculate/shard-key.ts";
 import type { Placement } from "../../model/bound-model.ts";
 import { type Box, type Step, isOneMessage, stepsBefore } from "../../model/design.ts";
 import { isSameKey } from "../../model/is-same-key.ts";
+import { columnsPickedApart } from "../../model/own-values.ts";
 import { ownId } from "../../resolve/tables/match-columns.ts";
 import { purposeOf } from "../../text/field-purpose.ts";
 import { hasColumnFor, isOwnId } from "./split-unique-keys.ts";
@@ -12,12 +13,12 @@ export interface SplitTransaction {
   readonly box: string;
   readonly data: string;
   readonly partitionKey: string;
-  /** The data whose row may be on another shard. */
+  /** The data whose row may be on another shard. It can be `data` again. */
   readonly other: string;
 }
 
 /**
- * Finds two kinds of data that this write's transaction covers, but that may be on different shards. Data that
+ * Finds two rows that this write's transaction covers, but that may be on different shards. Data that
  * the design problem does not list, such as an outbox, is assumed to be on the same shard.
  */
 export function splitTransaction(
@@ -30,13 +31,27 @@ export function splitTransaction(
   );
   const joined = step.attributes.commit === "together" ? earlier.at(-1) : undefined;
   for (const first of earlier) {
-    if (first.name === step.name || !(first === joined || isOneMessage(first, step))) continue;
+    if (first !== joined && !isOneMessage(first, step)) continue;
+    if (first.name === step.name) {
+      const split = splitRowsOf(blueprint, first, step);
+      if (split !== undefined) return split;
+      continue;
+    }
     // Sort the names, so that one answer covers both orders of writing.
     const [a = "", b = ""] = [first.name, step.name].toSorted();
     const split = splitOf(blueprint, step.to, a, b) ?? splitOf(blueprint, step.to, b, a);
     if (split !== undefined) return split;
   }
   return undefined;
+}
+
+/** Finds two rows of one table that have different partition keys, as the accounts of a transfer do. */
+function splitRowsOf(blueprint: Blueprint, first: Step, next: Step): SplitTransaction | undefined {
+  const { to: box, name: data } = next;
+  const partitionKey = partitionKeyOf(blueprint, box, data);
+  if (partitionKey === undefined) return undefined;
+  const isApart = columnsPickedApart(first, next).some((it) => isSameKey(it, partitionKey));
+  return isApart ? { box: box.name, data, partitionKey, other: data } : undefined;
 }
 
 function splitOf(
