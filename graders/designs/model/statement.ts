@@ -179,6 +179,8 @@ export interface TransactionControl {
 export interface Transaction extends Pick<TransactionControl, "isolation" | "isQueued"> {
   /** The line that identifies it: its `BEGIN` or its block, or else its `COMMIT`. */
   readonly line: number;
+  /** Whether the client gets its reply before the `COMMIT`. */
+  readonly isCommittedLate?: boolean;
 }
 
 /** What the application does between two statements: `stop if sold >= total`, `go on`, `let left = total - sold`. */

@@ -29,10 +29,33 @@ export function inTransactions(
       const transaction = hasBegin
         ? (openAt(place, own) ?? ofBlock(call))
         : (ofBlock(call) ?? impliedAt(place, own));
-      return transaction === undefined ? step : { ...step, transaction };
+      if (transaction === undefined) return step;
+      const isLate = repliesBeforeCommit(place, own, labeled);
+      return {
+        ...step,
+        transaction: isLate ? { ...transaction, isCommittedLate: true } : transaction,
+      };
     });
     return { ...read, steps };
   });
+}
+
+/** Whether a reply to a client stands between a step and the next `COMMIT`, in no block that the `COMMIT` is outside of. */
+function repliesBeforeCommit(
+  step: Place,
+  controls: readonly Control[],
+  labeled: readonly LabeledCall[],
+): boolean {
+  const commit = controls.find((it) => it.action === "commit" && isBefore(step, it))?.call;
+  return labeled.some(
+    ({ call: { line, to, arrow, frames } }) =>
+      commit !== undefined &&
+      to.kind === "client" &&
+      arrow === "dotted" &&
+      line > step.call.line &&
+      line < commit.line &&
+      frames.every((frame) => commit.frames.some((it) => isSameBranch(it, frame))),
+  );
 }
 
 /** Finds the line of a `ROLLBACK` that undoes a transaction's writes on every run. */

@@ -37,6 +37,9 @@ test.for([
 test.each([
   ["API-->>Client: 201\nAPI->>DB: write outbox [commit=together]", [fails("answer-before-disk")]],
   ["API->>DB: write outbox [commit=together]\nAPI-->>Client: 201", []],
-])("a reply waits for its transaction's last write: %j", (steps, expected) => {
+  ["API-->>Client: 201\nAPI->>DB: COMMIT", [fails("answer-before-disk")]],
+  ["API->>DB: COMMIT\nAPI-->>Client: 201", []],
+  ["opt duplicate\nAPI-->>Client: 409\nend\nAPI->>DB: COMMIT\nAPI-->>Client: 201", []],
+])("a reply waits for its transaction to commit: %j", (steps, expected) => {
   expect(gatesOf({ put: `API->>DB: write rows\n${steps}` })).toMatchObject(expected);
 });

@@ -177,5 +177,6 @@ export function replyBeforeCommit(first: Step, effect: Step, route: Route): Find
     (it) => !precedesReply(it) && it.line > first.line && commitTogether(first, it, writes),
   );
   const params = { request: route.request ?? "", ...reportedStep(effect) };
-  return late && gate({ rule: "answer-before-disk", params }, late);
+  const at = first.transaction?.isCommittedLate === true ? first : late;
+  return at && gate({ rule: "answer-before-disk", params }, at);
 }

@@ -11,9 +11,9 @@ import {
   stepNameOf,
   stepsBefore,
 } from "../../model/design.ts";
-import { isKeyName, rowTestsOf } from "../../model/row-tests.ts";
+import { columnsPickedApart } from "../../model/own-values.ts";
+import { isKeyName } from "../../model/row-tests.ts";
 import type { Message } from "../../text/message.ts";
-import { isSameName } from "../../text/names.ts";
 import { ask } from "../ask.ts";
 import { type Finding, gate } from "../check.ts";
 import { defineMessage } from "../rule.ts";
@@ -54,10 +54,8 @@ export function unfinishedJob(blueprint: Blueprint, route: Route): Finding[] {
     if (search === undefined) continue;
     const later = steps.slice(at + 1).filter((step) => isSameRun(step, mark));
     const isClosed = mark.attributes.state === "done" || mark.isDelete === true;
-    // If the job writes the row again later, this write only leases it.
-    if (!isClosed && later.some((step) => mayWriteSameRow(step, mark))) continue;
     let isInTransaction = true;
-    for (const step of later) {
+    for (const step of isClosed ? later : unleasedWork(mark, later)) {
       const isWork =
         !isCompensation(step, steps) || (isExpiry(step, route) && isExpiry(mark, route));
       if (isOneMessage(step, mark) || !isWork) continue;
@@ -80,19 +78,15 @@ export function unfinishedJob(blueprint: Blueprint, route: Route): Finding[] {
   return [];
 }
 
-/** Whether two writes go to one table, and do not pick their rows by different names, such as `:driverId` and `:nextDriverId`. */
-function mayWriteSameRow(a: Step, b: Step): boolean {
-  const [names = [], others = []] = [a, b].map(({ statement }) =>
-    statement?.kind === "access"
-      ? rowTestsOf(statement).equalities.flatMap(({ column, value }) =>
-          isKeyName(column) && value.kind === "param" ? { column, name: value.name } : [],
-        )
-      : [],
-  );
-  const differs = names.some(({ column, name }) =>
-    others.some((it) => isSameName(it.column, column) && !isSameName(it.name, name)),
-  );
-  return stepNameOf(a) === stepNameOf(b) && !differs;
+/**
+ * The later steps that depend on a write which may be only a lease. There are none if the job writes that row again.
+ * If it writes another row of the table, its next read starts on other work.
+ */
+function unleasedWork(mark: Step, later: readonly Step[]): readonly Step[] {
+  const writes = later.filter((it) => stepNameOf(it) === stepNameOf(mark));
+  if (writes.some((it) => !columnsPickedApart(it, mark).some(isKeyName))) return [];
+  const nextRead = later.findIndex(({ verb }) => verb === "read");
+  return writes.length === 0 || nextRead === -1 ? later : later.slice(0, nextRead);
 }
 
 /** The read by which a polling job found its row, if the write `mark` may hide that row from the next poll. */
