@@ -42,3 +42,18 @@ test("an empty cache is filled no faster than the provider answers", () => {
   });
   expect(findingsIn(verdict, "coldCache")).toEqual([]);
 });
+
+// Of 1,000 gets at the peak, 100 miss. After a restart, 550 of every 1,000 do.
+test.each([
+  [200, true],
+  [600, false],
+])("a quota of %d behind the cache is listed as not checked: %s", (quota, isListed) => {
+  const { checks, notChecked } = judgeToy({
+    box: "Redis | cache | | 3 | 2",
+    task: { provider: { latency: "ms", maxRate: `${quota} / second` } },
+    get: "API->>DB: read rows\nAPI->>Redis: read answers\nopt miss\nAPI->>Bank: call\nend",
+  });
+  const { faults, unknown } = checks.find(({ id }) => id === "coldCache")!;
+  expect([faults, unknown !== undefined]).toEqual([[], isListed]);
+  expect(notChecked.some(({ rule }) => rule === "restart-quota-not-checked")).toBe(isListed);
+});

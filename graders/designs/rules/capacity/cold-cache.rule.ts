@@ -1,5 +1,9 @@
 import type { Calculation } from "../../calculate/calculation.ts";
 import { scenariosOf } from "../../calculate/events.ts";
+import type { Scenario } from "../../calculate/scenario.ts";
+import { spokenCount } from "../../quantity/spoken-figures.ts";
+import { boxSubject } from "../../text/box-subject.ts";
+import type { Diagnostic } from "../../text/diagnostic.ts";
 import type { Message } from "../../text/message.ts";
 import type { Check, Finding } from "../check.ts";
 import { defineMessage, type Rule } from "../rule.ts";
@@ -12,8 +16,9 @@ import {
   overloadOf,
   overloadHeadline,
 } from "./overload.ts";
+import { newlyExceededQuotas } from "./quotas.ts";
 import { growthNote } from "./store-growth.ts";
-import { survived } from "../evidence.ts";
+import { survived, unknowns } from "../evidence.ts";
 import { type Blueprint } from "../../calculate/blueprint.ts";
 
 const MESSAGES = {
@@ -30,6 +35,13 @@ const MESSAGES = {
     headline: (p, step) => overloadHeadline("An empty cache", p, step),
     examples: [{ ...EXAMPLE_OVERLOAD, cache: "Redis" }],
   }),
+  "restart-quota-not-checked": defineMessage({
+    isAside: true,
+    word: (p: { cache: string; box: string; perSecond: number; limit: number }): Message => ({
+      what: `What protects ${boxSubject(p.box, "the")} if all of ${p.cache} restarts empty. It would get ${spokenCount(p.perSecond)} calls per second, and accepts ${spokenCount(p.limit)}.`,
+    }),
+    examples: [{ cache: "Redis", box: "Maps", perSecond: 5_000, limit: 1_000 }],
+  }),
 };
 
 export const COLD_CACHE_RULE: Rule<typeof MESSAGES> = {
@@ -37,8 +49,10 @@ export const COLD_CACHE_RULE: Rule<typeof MESSAGES> = {
   topic: "failover",
   stage: "load",
   check: checkColdCaches,
-  evidence: ({ blueprint }, checks) =>
-    hasOwnCache(blueprint) ? survived("coldCache", checks) : [],
+  evidence: ({ blueprint }, checks) => [
+    ...(hasOwnCache(blueprint) ? survived("coldCache", checks) : []),
+    ...unknowns(checks.flatMap(({ id, unknown }) => (id === "coldCache" && unknown) || [])),
+  ],
   messages: MESSAGES,
   checks: {
     coldCache: {
@@ -82,7 +96,22 @@ export function checkColdCaches(calculation: Calculation): Check[] {
       });
     }
   }
-  return [{ id: "coldCache", label: "A cache restarts empty", weight: 10, faults }];
+  const [unknown] = scenarios.flatMap((it) => exceededByRestart(calculation, it));
+  const label = "A cache restarts empty";
+  return [{ id: "coldCache", label, weight: 10, faults, ...(unknown && { unknown }) }];
+}
+
+/** The quotas that a restart exceeds. That is no failure, since a design has no way to show that it admits traffic gradually. */
+function exceededByRestart(calculation: Calculation, scenario: Scenario): Diagnostic[] {
+  return newlyExceededQuotas(calculation, scenario).map(({ first, limit, usualPerSecond }) => ({
+    rule: "restart-quota-not-checked",
+    params: {
+      cache: scenario.emptyCache ?? "",
+      box: first.to.name,
+      perSecond: usualPerSecond,
+      limit,
+    },
+  }));
 }
 
 function hasOwnCache(blueprint: Blueprint): boolean {

@@ -1,6 +1,6 @@
 import type { BoxUse, Calculation } from "../../calculate/calculation.ts";
 import { scenariosOf } from "../../calculate/events.ts";
-import { conditionsOf, type Scenario } from "../../calculate/scenario.ts";
+import type { Scenario } from "../../calculate/scenario.ts";
 import { useOf } from "../../calculate/use.ts";
 import type { Box } from "../../model/design.ts";
 import { spokenCount } from "../../quantity/spoken-figures.ts";
@@ -17,7 +17,7 @@ import {
   overloadsAtPeak,
   overloadHeadline,
 } from "./overload.ts";
-import { exceededQuotas, quotaHeadline } from "./quotas.ts";
+import { newlyExceededQuotas, quotaHeadline } from "./quotas.ts";
 import { boxSubject } from "../../text/box-subject.ts";
 import { survived } from "../evidence.ts";
 
@@ -126,14 +126,10 @@ function zoneFinding(calculation: Calculation, overload: BoxUse): Finding {
 
 /** Finds provider quotas exceeded by the misses of a lost cache, except those already exceeded at the peak. */
 function quotasExceededByLostKeys(calculation: Calculation, scenario: Scenario): Finding[] {
-  const { blueprint, sizes } = calculation;
-  const conditions = conditionsOf(blueprint, scenario, sizes);
-  if (conditions.lostHits === undefined && conditions.deadBoxes === undefined) return [];
-  const known = new Set(exceededQuotas(blueprint).map(({ first }) => first));
   const findings: Finding[] = [];
-  for (const { first, limit, usualPerSecond } of exceededQuotas(blueprint, conditions)) {
+  for (const { first, limit, usualPerSecond } of newlyExceededQuotas(calculation, scenario)) {
     const cache = unreplicatedCacheBefore(calculation, first.to);
-    if (cache === undefined || known.has(first)) continue;
+    if (cache === undefined) continue;
     const params = { cache: cache.name, box: first.to.name, perSecond: usualPerSecond, limit };
     findings.push(gate({ rule: "provider-overloaded-by-lost-keys", params }, first));
   }

@@ -1,5 +1,7 @@
 import { type Blueprint, RARE_SHARE } from "../../calculate/blueprint.ts";
+import type { Calculation } from "../../calculate/calculation.ts";
 import { providerOf } from "../../calculate/providers.ts";
+import { conditionsOf, type Scenario } from "../../calculate/scenario.ts";
 import { type Conditions, trafficOf } from "../../calculate/traffic.ts";
 import type { Step } from "../../model/design.ts";
 import { percent } from "../../quantity/figures.ts";
@@ -41,8 +43,19 @@ interface Calls {
 }
 
 /** The providers that get more calls than their quotas allow. */
-export function exceededQuotas(blueprint: Blueprint, conditions: Conditions = {}): Calls[] {
+function exceededQuotas(blueprint: Blueprint, conditions: Conditions = {}): Calls[] {
   return limitedCalls(blueprint, conditions).filter((it) => it.usualPerSecond > it.limit);
+}
+
+/** The providers whose quotas hold at the peak, but not in a failure scenario. */
+export function newlyExceededQuotas(
+  { blueprint, sizes }: Calculation,
+  scenario: Scenario,
+): Calls[] {
+  const known = new Set(exceededQuotas(blueprint).map(({ first }) => first));
+  return exceededQuotas(blueprint, conditionsOf(blueprint, scenario, sizes)).filter(
+    ({ first }) => !known.has(first),
+  );
 }
 
 /** A finding for each provider that gets more calls at the peak than its quota allows. */
