@@ -5,6 +5,7 @@ import { promisify } from "node:util";
 import { expect, test } from "vitest";
 import { GradeReport } from "../../../graders/model/grade-report.ts";
 import { LiveCli } from "./live-cli.ts";
+import { awkwardFolder } from "./run-cli.ts";
 import { SOUND, soundButInAdd, TallyFolder } from "./tally-folder.ts";
 
 // Removing the types shifts every line, so the breakpoint is found only through a source map.
@@ -13,7 +14,9 @@ if (this.count(word) === 2) return 0;`)}`;
 
 /** Runs `kata debug` with a breakpoint at the line marked `// break`. */
 async function debug({ dir, root }: TallyFolder, file: string, args: string[], expression: string) {
-  const cli = new LiveCli(dir, ["debug", ...args], { KATA_ROOT: root }, "pipes");
+  // In a home where vitest has never run, it wants to save a token.
+  const env = { KATA_ROOT: root, HOME: awkwardFolder() };
+  const cli = new LiveCli(dir, ["debug", ...args], env, "pipes");
   const url = await cli.read(/ws:\/\/127\.0\.0\.1:\d+\/[\w-]{36}/);
   const line = readFileSync(file, "utf8").split("// break")[0]!.split("\n").length;
   const client = [

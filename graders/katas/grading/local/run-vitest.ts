@@ -30,7 +30,12 @@ export async function runVitest(
   try {
     const child = spawnConfined(
       [vitest, ...args, ...config],
-      { ...(!color && { NO_COLOR: "1" }), [LOCAL_RUN]: JSON.stringify({ ...run, file }) },
+      {
+        ...(!color && { NO_COLOR: "1" }),
+        // vitest saves a token there, or else in the attempt's folder, and the sandbox may allow neither.
+        XDG_DATA_HOME: scratch,
+        [LOCAL_RUN]: JSON.stringify({ ...run, file }),
+      },
       { env, stateFolder, scratch, writable, cwd, stdio: "inherit" },
     );
     signal.addEventListener("abort", () => child.kill(), { once: true });
