@@ -21,13 +21,14 @@ export type NamedWorksheet = Worksheet & { readonly front: FrontMatter };
  */
 export function readWorksheetFile(file: string, shown: string): NamedWorksheet {
   const worksheet = parseWorksheet(readWorksheetText(file, shown));
-  const { front, problems } = worksheet;
-  if (front === undefined) {
-    const [problem] = problems;
-    const why = problem && `line ${problem.line}: ${withoutPeriod(textOf(problem, "terminal"))}`;
-    throw unreadable(shown, why ?? "it is empty");
-  }
-  return { ...worksheet, front };
+  if (isNamed(worksheet)) return worksheet;
+  const [problem] = worksheet.problems;
+  const why = problem && `line ${problem.line}: ${withoutPeriod(textOf(problem, "terminal"))}`;
+  throw unreadable(shown, why ?? "it is empty");
+}
+
+function isNamed(worksheet: Worksheet): worksheet is NamedWorksheet {
+  return worksheet.front !== undefined;
 }
 
 /** The text of a worksheet file, in today's format. @throws KataError `worksheet-missing`, `worksheet-unreadable`, `bad-encoding` */

@@ -17,12 +17,16 @@ export interface CheckedSystem {
   readonly sourceHash: string;
 }
 
+/** The definitions read so far. Calculations are cached by `System`, so each must stay one object. */
+const bySlug = new Map<string, CheckedSystem>();
+
 /** The system as the build validated it. Undefined if the build has not seen this text of the definition. */
 export function readCheckedSystem(file: string): System | undefined {
-  const checked = readCheckedFile(basename(file, ".json"));
-  return checked !== undefined && checked.sourceHash === hashSources(file)
-    ? checked.system
-    : undefined;
+  const slug = basename(file, ".json");
+  const checked = bySlug.get(slug) ?? readCheckedFile(slug);
+  if (checked === undefined || checked.sourceHash !== hashSources(file)) return undefined;
+  bySlug.set(slug, checked);
+  return checked.system;
 }
 
 export function readCheckedFile(slug: string): CheckedSystem | undefined {

@@ -8,6 +8,7 @@ import { type FrontMatter, MAX_WORKSHEET_BYTES, type SlotId } from "./slots.ts";
 import { type Block, splitBlocks } from "./split-blocks.ts";
 import type { Report, WorksheetProblem } from "./worksheet-problem.ts";
 import { type Brief, isOwnSlug } from "../../problem/brief.ts";
+import { memoized } from "../../text/memoized.ts";
 import { findBrief } from "./find-brief.ts";
 import { readBrief } from "../brief/read-brief.ts";
 import { findEntry } from "../brief/read-guarantee.ts";
@@ -28,10 +29,16 @@ export interface Worksheet {
 /** Maximum number of problems to report. It limits the output for a file that is not a worksheet at all. */
 const MAX_PROBLEMS = 200;
 
-/** Reads a worksheet, blank or filled, as it was rendered or as editors and formatters leave it. */
-export function parseWorksheet(text: string): Worksheet {
-  return parseWithBlocks(text).worksheet;
-}
+const MAX_KNOWN_SHEETS = 4;
+
+/**
+ * Reads a worksheet, blank or filled, as it was rendered or as editors and formatters leave it. The same text gives the
+ * same object for a while, which matters because calculations are cached by it.
+ */
+export const parseWorksheet: (text: string) => Worksheet = memoized(
+  (text) => parseWithBlocks(text).worksheet,
+  MAX_KNOWN_SHEETS,
+);
 
 /**
  * Parses a worksheet and also returns the blocks below the front matter, so that an editor
