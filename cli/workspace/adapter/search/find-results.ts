@@ -3,11 +3,13 @@ import type { Context } from "../../../../graders/model/index.ts";
 import { findWorkspace } from "../../../../graders/records/index.ts";
 import { readDrillScope, readPackLessons } from "../../../../graders/study/index.ts";
 import type { ResultGroup } from "../../api/search.ts";
+import { readBuiltIndex } from "./built-index.ts";
 import { designPassage } from "./exercise-passages.ts";
 import { groupMatches } from "./group-matches.ts";
 import { indexLibrary } from "./index-library.ts";
-import { packAnswerPassages, readPackAnswers } from "./pack-answers.ts";
-import { NIGHT_BEFORE, readExercises, readLessons, readManualAndAnswers } from "./read-passages.ts";
+import { passagesOfPackLesson, readLessons } from "./lesson-passages.ts";
+import { readPackAnswers } from "./pack-answers.ts";
+import { otherKataPassage, readExercises } from "./read-exercises.ts";
 
 /** Caches the last index, keyed by its sources, since a pack may change while the app is open. */
 let last:
@@ -29,14 +31,20 @@ export async function findResults(
   const answers = await readPackAnswers(findWorkspace(ctx.cwd));
   const sources = JSON.stringify([scope, ctx.root, katas, lessons, answers]);
   if (last?.sources !== sources) {
+    const built = readBuiltIndex(ctx.root);
+    const { ours = [], ofPacks = [] } = Object.groupBy(katas, ({ pack }) =>
+      pack === undefined ? "ours" : "ofPacks",
+    );
     const passages = [
-      ...(await readExercises(ctx, katas)),
+      ...(built?.passages ?? [...(await readExercises(ctx, ours)), ...readLessons(ctx.root)]),
+      ...(await Promise.all(ofPacks.map((kata) => otherKataPassage(ctx, kata)))),
       ...answers.map(({ system }) => designPassage(system)),
-      NIGHT_BEFORE,
-      ...readLessons(ctx.root, lessons),
-      ...(isEverything ? [...readManualAndAnswers(), ...answers.flatMap(packAnswerPassages)] : []),
+      ...lessons.flatMap(passagesOfPackLesson),
+      ...(isEverything
+        ? (await import("./manual-and-answers.ts")).readManualAndAnswers(answers)
+        : []),
     ];
-    last = { sources, search: indexLibrary(passages) };
+    last = { sources, search: indexLibrary(passages, built?.words) };
   }
   const matches = last.search(query);
   return groupMatches(matches, isEverything ? (await readDrillScope(ctx)).heldBack : new Set());

@@ -1,3 +1,4 @@
+import type { AsPlainObject } from "minisearch";
 import { indexNames } from "./index-names.ts";
 import { indexPassages } from "./index-passages.ts";
 import type { Match, Passage } from "./passage.ts";
@@ -7,8 +8,11 @@ import { readingsOf } from "./terms.ts";
 const OFTEN_ASKED = new Set(["url-shortener", "whatsapp", "twitter"]);
 
 /** Returns a search by known names and by words, best first. A page is listed once. */
-export function indexLibrary(passages: readonly Passage[]): (query: string) => Match[] {
-  const byWords = indexPassages(passages);
+export function indexLibrary(
+  passages: readonly Passage[],
+  saved?: AsPlainObject,
+): (query: string) => Match[] {
+  const byWords = indexPassages(passages, saved);
   const byName = indexNames(passages);
   const oftenAsked = passages
     .filter(({ kind, name = "" }) => kind === "design" && OFTEN_ASKED.has(name))

@@ -1,4 +1,4 @@
-import MiniSearch from "minisearch";
+import MiniSearch, { type AsPlainObject, type Options } from "minisearch";
 import type { Fit, ResultKind } from "../../api/search.ts";
 import type { Match, Passage } from "./passage.ts";
 import { correctionOf, readingsOf, termsOf } from "./terms.ts";
@@ -20,16 +20,26 @@ const FIELD_WEIGHTS = { page: 1.5, heading: 2.5, defined: 2, text: 1, unshown: 1
 /** How many of the best matches are examined for the order of their words. */
 const CANDIDATES = 300;
 
-/** Returns a search for the passages that have every word of a query, or else some of them, best first. */
-export function indexPassages(passages: readonly Passage[]): (query: string) => Match[] {
-  const index = new MiniSearch<Passage & { id: number }>({
-    fields: Object.keys(FIELD_WEIGHTS),
-    tokenize: termsOf,
-    processTerm: (term) => term,
-    searchOptions: { boost: FIELD_WEIGHTS, tokenize: (terms) => terms.split(" ") },
-  });
-  index.addAll(passages.map((passage, id) => ({ ...passage, id })));
+const OPTIONS: Options = {
+  fields: Object.keys(FIELD_WEIGHTS),
+  tokenize: termsOf,
+  processTerm: (term) => term,
+  searchOptions: { boost: FIELD_WEIGHTS, tokenize: (terms) => terms.split(" ") },
+};
 
+/** The index of the passages' words. @param saved an index of the first passages, which is extended */
+export function indexWords(passages: readonly Passage[], saved?: AsPlainObject): MiniSearch {
+  const index = saved === undefined ? new MiniSearch(OPTIONS) : MiniSearch.loadJS(saved, OPTIONS);
+  index.addAll(passages.map((passage, id) => ({ ...passage, id })).slice(index.documentCount));
+  return index;
+}
+
+/** Returns a search for the passages that have every word of a query, or else some of them, best first. */
+export function indexPassages(
+  passages: readonly Passage[],
+  saved?: AsPlainObject,
+): (query: string) => Match[] {
+  const index = indexWords(passages, saved);
   const corrected = (term: string): string =>
     index.search(term).length > 0 ? term : (correctionOf(term, index) ?? term);
 

@@ -1,13 +1,9 @@
 import {
-  DIRECTIVES,
   openSystem,
-  readScript,
   readWalkThroughFile,
   type System,
   systemsInUse,
 } from "../../../../graders/designs/index.ts";
-import { answerPassages } from "./answer-passages.ts";
-import type { Passage } from "./passage.ts";
 
 /** The searchable parts of a pack's design problem. Our own problems are indexed at build time. */
 export interface PackAnswer {
@@ -26,15 +22,4 @@ export async function readPackAnswers(workspace: string): Promise<PackAnswer[]> 
       })),
   );
   return answers.flatMap((it) => (it.status === "fulfilled" ? it.value : []));
-}
-
-export function packAnswerPassages({ system, walkThrough }: PackAnswer): Passage[] {
-  try {
-    return answerPassages(
-      system,
-      readScript(walkThrough, DIRECTIVES, () => {}),
-    );
-  } catch {
-    return []; // An unverified problem may have a formula that cannot be computed.
-  }
 }

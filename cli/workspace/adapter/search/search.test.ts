@@ -2,18 +2,20 @@ import { expect, test } from "vitest";
 import { findSystems } from "../../../../graders/designs/problem/find-systems.ts";
 import { PACKAGE_ROOT } from "../../../../graders/files/package-root.ts";
 import { readIndex } from "../../../../graders/katas/catalog/read-index.ts";
+import { readBuiltIndex } from "./built-index.ts";
 import { excerptOf } from "./excerpt.ts";
 import { groupMatches } from "./group-matches.ts";
 import { indexLibrary } from "./index-library.ts";
 import { indexNames } from "./index-names.ts";
 import { KNOWN_NAMES } from "./known-names.ts";
 import { SIMILAR_NAMES } from "./similar-names.ts";
-import { NIGHT_BEFORE, readExercises, readLessons, readManualAndAnswers } from "./read-passages.ts";
+import { readLessons } from "./lesson-passages.ts";
+import { readManualAndAnswers } from "./manual-and-answers.ts";
+import { readExercises } from "./read-exercises.ts";
 
 const library = { root: PACKAGE_ROOT };
 const passages = [
   ...(await readExercises(library, await readIndex(library))),
-  NIGHT_BEFORE,
   ...readLessons(PACKAGE_ROOT),
   ...readManualAndAnswers(),
 ];
@@ -149,4 +151,16 @@ test("an excerpt starts with the sentence whose words stand together, and marks 
   const excerpt = excerptOf(text, ["hot", "key"]);
   expect(excerpt[0]?.text).toBe("So");
   expect(excerpt.filter(({ isMatch }) => isMatch).map((it) => it.text)).toEqual(["hot", "keys"]);
+});
+
+test("the build's index, extended by further passages, finds what a new index finds", () => {
+  const built = readBuiltIndex(PACKAGE_ROOT)!;
+  const all = [...built.passages, ...readManualAndAnswers()];
+  const extended = indexLibrary(all, built.words);
+  const top = (find: typeof search, query: string) =>
+    find(query)
+      .slice(0, 5)
+      .map(({ passage }) => passage.address);
+  for (const query of ["hot key", "cassandara", "bubblewrap", "doordash"])
+    expect(top(extended, query)).toEqual(top(search, query));
 });
