@@ -1,3 +1,4 @@
+import { writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, test } from "vitest";
 import { folderWith } from "../fixtures/folder-with.ts";
@@ -10,7 +11,7 @@ const RECORD = JSON.stringify({
 });
 const CUTS = Array.from({ length: RECORD.length - 1 }, (_, at) => RECORD.slice(0, at + 1));
 
-function read(text: string): { ids: string[]; warnings: string } {
+function read(text: string): { ids: readonly string[]; warnings: string } {
   let warnings = "";
   const stderr = { write: (warning: string) => (warnings += warning) };
   const ids = readLog({ stderr }, join(folderWith({ log: text }), "log"), (line) => {
@@ -40,3 +41,15 @@ test.for(["<<<<<<< HEAD", '{"other":1}', '{"id":"a"}}', '{id:"a"', '{"id":"a,"b"
     expect(warnings).toMatch(/^Warning: line 2 of /);
   },
 );
+
+test("a log is parsed again only if it has changed, even at the same size, and each read warns", () => {
+  const file = join(folderWith({ log: "a\n!\n" }), "log");
+  const [parsed, warnings]: [string[], string[]] = [[], []];
+  const ctx = { stderr: { write: (warning: string) => warnings.push(warning) } };
+  const parse = (line: string) => (parsed.push(line), line === "!" ? undefined : line);
+
+  expect([readLog(ctx, file, parse), readLog(ctx, file, parse)]).toEqual([["a"], ["a"]]);
+  expect([parsed, warnings.length]).toEqual([["a", "!"], 2]);
+  writeFileSync(file, "b\nc\n");
+  expect(readLog(ctx, file, parse)).toEqual(["b", "c"]);
+});

@@ -10,6 +10,16 @@ type WithStderr = Pick<Context, "stderr">;
 /** How many places in a damaged line are tried as the start of an entry. It bounds the time for a huge line. */
 const MAX_STARTS = 200;
 
+interface ParsedLog<Entry> {
+  readonly bytes: Buffer;
+  readonly entries: readonly Entry[];
+  /** The numbers of the lines that cannot be read. */
+  readonly damaged: readonly number[];
+}
+
+/** The last log that each parser has read. One command reads a log many times, and a year's has thousands of lines. */
+const lastParsed = new WeakMap<object, ParsedLog<unknown>>();
+
 /**
  * The entries of a file that `appendLine` wrote, oldest first. A damaged line, or a file that cannot be read, is a
  * warning and never fatal. Half a line is skipped silently: it was never saved, and there is nothing to repair.
@@ -19,25 +29,35 @@ export function readLog<Entry>(
   ctx: WithStderr,
   file: string,
   parse: (line: string) => Entry | undefined,
-): Entry[] {
-  const entries: Entry[] = [];
-  const damaged: number[] = [];
-  readText(ctx, file)
-    .split("\n")
-    .forEach((text, index) => {
-      // A power failure can leave NULs in place of the bytes that were not written.
-      const line = text.replaceAll("\0", "").trim();
-      if (line === "") return;
-      const entry = parse(line) ?? entryAfterHalfLine(line, parse);
-      if (entry !== undefined) entries.push(entry);
-      else if (!isCutOffJson(line)) damaged.push(index + 1);
-    });
+): readonly Entry[] {
+  const bytes = readBytes(ctx, file);
+  const last = lastParsed.get(parse) as ParsedLog<Entry> | undefined;
+  const log = last?.bytes.equals(bytes) === true ? last : parseLog(bytes, parse);
+  lastParsed.set(parse, log);
+  const { entries, damaged } = log;
   if (damaged.length > 0) {
     const which = plural(damaged.length, "line");
     const shown = damaged.slice(0, 5).join(", ") + (damaged.length > 5 ? ", …" : "");
     ctx.stderr.write(`Warning: ${which} ${shown} of ${file} cannot be read, skipped.\n`);
   }
   return entries;
+}
+
+function parseLog<Entry>(
+  bytes: Buffer,
+  parse: (line: string) => Entry | undefined,
+): ParsedLog<Entry> {
+  const entries: Entry[] = [];
+  const damaged: number[] = [];
+  for (const [index, text] of bytes.toString().split("\n").entries()) {
+    // A power failure can leave NULs in place of the bytes that were not written.
+    const line = text.replaceAll("\0", "").trim();
+    if (line === "") continue;
+    const entry = parse(line) ?? entryAfterHalfLine(line, parse);
+    if (entry !== undefined) entries.push(entry);
+    else if (!isCutOffJson(line)) damaged.push(index + 1);
+  }
+  return { bytes, entries, damaged };
 }
 
 /** The whole entry that another process has appended right behind half a line, if any. */
@@ -55,12 +75,12 @@ function entryAfterHalfLine<Entry>(
   return undefined;
 }
 
-function readText(ctx: WithStderr, file: string): string {
+function readBytes(ctx: WithStderr, file: string): Buffer {
   try {
     requireFile(file);
-    return readFileSync(file).toString();
+    return readFileSync(file);
   } catch (error) {
     warnUnreadable(ctx, file, error);
-    return "";
+    return Buffer.alloc(0);
   }
 }

@@ -24,7 +24,8 @@ export function addDays(date: CalendarDate, days: number): CalendarDate {
 
 /** Negative if `to` is before `from`. */
 export function daysBetween(from: CalendarDate, to: CalendarDate): number {
-  return (midnight(to).getTime() - midnight(from).getTime()) / DAY_MS;
+  // oxlint-disable-next-line no-restricted-globals -- parses given dates as UTC, no clock is read
+  return (Date.parse(to) - Date.parse(from)) / DAY_MS;
 }
 
 export function weekdayOf(date: CalendarDate): (typeof WEEKDAYS)[number] {
@@ -44,6 +45,9 @@ export function utcDateOf(instant: Date): CalendarDate {
 }
 
 function formatDate(year: number, month: number, day: number): CalendarDate {
-  const pad = (number: number): string => String(number).padStart(2, "0");
   return `${String(year).padStart(4, "0")}-${pad(month)}-${pad(day)}`;
+}
+
+function pad(number: number): string {
+  return number < 10 ? `0${number}` : String(number);
 }

@@ -19,6 +19,7 @@ const STEPS = [
   compiled("index-exercises"),
   compiled("bundle-benches"),
   compiled("build-systems", "cache"),
+  compiled("index-skills", "cache"),
   compiled("draw-diagrams"),
   compiled("bundle-spec-runner"),
   // Under another version of Node, this is another step.

@@ -38,7 +38,7 @@ export function readHistory(
   ctx: WithStderr,
   workspace: string,
   parse: typeof parseLine = parseLine,
-): HistoryLine[] {
+): readonly HistoryLine[] {
   return readLog(ctx, historyFile(workspace), parse);
 }
 

@@ -1,4 +1,5 @@
 import type { Context } from "../../model/context.ts";
+import { instantOf } from "../../model/instant.ts";
 import { findWorkspace } from "../workspace.ts";
 import { readHistory } from "./history-file.ts";
 import { skimLine, type HistoryLine } from "./history-line.ts";
@@ -11,14 +12,23 @@ export interface Records<Part = KataRecord> {
   of(slug: string): Part;
 }
 
+/** Keyed by the lines of `readHistory`, which are the same array until the file changes. */
+const known = new WeakMap<readonly HistoryLine[], Records>();
+
 /** Reads the records of the current workspace. */
 export function readRecords(ctx: Pick<Context, "cwd" | "stderr">): Records {
-  return recordsOf(readHistory(ctx, findWorkspace(ctx.cwd)));
+  return knownRecordsOf(readHistory(ctx, findWorkspace(ctx.cwd)));
 }
 
 /** A faster `readRecords`, for commands that need only the standings. */
 export function skimRecords(ctx: Pick<Context, "cwd" | "stderr">): Records<KataStanding> {
-  return recordsOf(readHistory(ctx, findWorkspace(ctx.cwd), skimLine));
+  return knownRecordsOf(readHistory(ctx, findWorkspace(ctx.cwd), skimLine));
+}
+
+function knownRecordsOf(lines: readonly HistoryLine[]): Records {
+  const records = known.get(lines) ?? recordsOf(lines);
+  known.set(lines, records);
+  return records;
 }
 
 export function recordsOf(lines: readonly HistoryLine[]): Records {
@@ -38,5 +48,7 @@ export function recordsOf(lines: readonly HistoryLine[]): Records {
 
 /** Every mock interview, oldest first. */
 export function mocksOf({ all }: Records<KataStanding>): KataRecord["mocks"] {
-  return all.flatMap(({ mocks }) => mocks).toSorted((a, b) => a.at.localeCompare(b.at));
+  return all
+    .flatMap(({ mocks }) => mocks)
+    .toSorted((a, b) => Number(instantOf(a.at)) - Number(instantOf(b.at)));
 }

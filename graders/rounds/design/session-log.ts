@@ -1,5 +1,6 @@
 import { z } from "zod";
 import { REGIONAL_BOX_COLUMNS } from "../../designs/syntax/drawing/box-columns.ts";
+import { memoized } from "../../designs/text/memoized.ts";
 import { appendLine } from "../../files/append-line.ts";
 import { cannotWrite, describeFileError } from "../../files/describe-file-error.ts";
 import { readInput } from "../../files/read-input.ts";
@@ -18,6 +19,11 @@ import {
   type SessionEvent,
 } from "./session-event.ts";
 import { TEXT_PARTS } from "./text-parts.ts";
+
+/** Enough for a year of interviews, whose logs `kata status` reads several times. */
+const MAX_KNOWN_LOGS = 100;
+
+const eventsIn = memoized((log) => log.split("\n").flatMap(parseEvent), MAX_KNOWN_LOGS);
 
 type Started = SessionEvent & { readonly kind: "started" };
 
@@ -48,7 +54,7 @@ export function readSessionLog(file: string): readonly [Started, ...SessionEvent
         : describeFileError(error);
     throw new KataError("session-unreadable", { file, why }, error);
   }
-  const [first, ...rest] = log.split("\n").flatMap(parseEvent);
+  const [first, ...rest] = eventsIn(log);
   if (first?.kind !== "started") {
     throw new KataError("session-unreadable", { file, why: "it is not an interview log" });
   }

@@ -41,7 +41,10 @@ export interface StoredCard {
  * The answers, oldest first. A corrupt line is skipped with a warning, and stays in the file.
  * @param ctx receives the warning
  */
-export function readDrillAnswers(ctx: Pick<Context, "stderr">, workspace: string): DrillAnswer[] {
+export function readDrillAnswers(
+  ctx: Pick<Context, "stderr">,
+  workspace: string,
+): readonly DrillAnswer[] {
   return readLog(ctx, drillLogFile(workspace), parseAnswer);
 }
 

@@ -1,3 +1,4 @@
+import { weaklyMemoized } from "../../designs/text/memoized.ts";
 import { dateOf } from "../calendar-date.ts";
 import type { DrillAnswer } from "../drills/drill-log.ts";
 import { isFull } from "../drills/split-sets.ts";
@@ -108,10 +109,8 @@ export function isDone(
       );
     case "walk-through":
       return completingEvent(item, walked, plan.isBeginner) !== undefined;
-    case "drills": {
-      const answered = drills.filter(({ at }) => dateOf(at) === slug);
-      return isFull(answered, minutes);
-    }
+    case "drills":
+      return isFull(drillsByDate(drills).get(slug) ?? [], minutes);
     case "mock":
       return finishedMock(slug, records) !== undefined;
     case "round":
@@ -142,3 +141,7 @@ export function finishedMock(
     (it) => [it.format, `${it.format}/${it.kata}`].includes(slug) && completesStep(it),
   );
 }
+
+const drillsByDate = weaklyMemoized((drills: Achievements["drills"]) =>
+  Map.groupBy(drills, ({ at }) => dateOf(at)),
+);

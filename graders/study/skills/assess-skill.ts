@@ -35,12 +35,20 @@ export interface Assessment {
   readonly evidence: readonly WeighedEvidence[];
 }
 
-/** Every skill as it stands on a date, in the order of `SKILLS`. */
-export function assessSkills(all: readonly SourcedEvidence[], on: CalendarDate): Assessment[] {
+/**
+ * Every skill as it stands on a date, in the order of `SKILLS`.
+ * @param listsReplaced whether `evidence` also has the pieces that newer work has replaced
+ */
+export function assessSkills(
+  all: readonly SourcedEvidence[],
+  on: CalendarDate,
+  { listsReplaced = true } = {},
+): Assessment[] {
   return (Object.keys(SKILLS) as Skill[]).map((skill) => {
     const evidence = weighEvidence(
       all.filter((it) => it.skill === skill),
       on,
+      !listsReplaced,
     );
     const counted = evidence.filter((it) => it.weight > 0);
     const now = totalOf(counted);

@@ -12,5 +12,5 @@ export async function readFocusSkill(
   ctx: Context,
   day: CalendarDate = dateOf(ctx.now()),
 ): Promise<Skill | undefined> {
-  return weakestSkill(assessSkills(await readEvidence(ctx, day), day));
+  return weakestSkill(assessSkills(await readEvidence(ctx, day), day, { listsReplaced: false }));
 }

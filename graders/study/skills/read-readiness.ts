@@ -19,20 +19,26 @@ export interface Readiness {
   readonly focus: { readonly today: Skill | null; readonly tomorrow: Skill | null };
 }
 
-/** Assesses every skill. A card's title is only its ID until `withCardQuestions` has read the cards. */
-export async function readReadiness(ctx: Context): Promise<Readiness> {
+/**
+ * Assesses every skill. A card's title is only its ID until `withCardQuestions` has read the cards.
+ * @param listsReplaced see `assessSkills`
+ */
+export async function readReadiness(
+  ctx: Context,
+  { listsReplaced = true } = {},
+): Promise<Readiness> {
   const today = dateOf(ctx.now());
   const tomorrow = addDays(today, 1);
   const evidence = await readEvidence(ctx, tomorrow);
   const milestones = readMilestones(findWorkspace(ctx.cwd));
   return {
-    skills: assessSkills(evidence, today).map((it) => ({
+    skills: assessSkills(evidence, today, { listsReplaced }).map((it) => ({
       ...it,
       advice: adviseOnSkill(it, milestones),
     })),
     focus: {
       today: (await readFocusSkill(ctx)) ?? null,
-      tomorrow: weakestSkill(assessSkills(evidence, tomorrow)) ?? null,
+      tomorrow: weakestSkill(assessSkills(evidence, tomorrow, { listsReplaced: false })) ?? null,
     },
   };
 }

@@ -23,17 +23,23 @@ export interface WeighedEvidence
   readonly weight: number;
 }
 
-/** One skill's evidence as it counts on a date, newest first. */
+/**
+ * One skill's evidence as it counts on a date, newest first.
+ * @param skipsReplaced leaves out the pieces without weight, which are nearly all after a year
+ */
 export function weighEvidence(
   evidence: readonly SourcedEvidence[],
   on: CalendarDate,
+  skipsReplaced = false,
 ): WeighedEvidence[] {
   const newestFirst = evidence.toSorted((a, b) => Number(a.at) - Number(b.at)).toReversed();
   const piecesSeen = new Map<SourceId, number>();
   const weighed: WeighedEvidence[] = [];
-  for (const { at, ...piece } of newestFirst) {
-    const { noun, weight: fullWeight, newest: maxPieces } = SOURCES[piece.source];
-    const newerPieces = piecesSeen.get(piece.source) ?? 0;
+  for (const sourced of newestFirst) {
+    const { noun, weight: fullWeight, newest: maxPieces } = SOURCES[sourced.source];
+    const newerPieces = piecesSeen.get(sourced.source) ?? 0;
+    if (skipsReplaced && newerPieces >= maxPieces) continue;
+    const { at, ...piece } = sourced;
     const shareOfPiece = 1 / 2 ** piece.discounts.filter((it) => SHOWS_LESS.has(it)).length;
     piecesSeen.set(piece.source, newerPieces + shareOfPiece);
     const date = dateOf(at);

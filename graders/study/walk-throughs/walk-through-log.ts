@@ -50,7 +50,7 @@ export type WalkThroughEvent = WalkThroughAction & {
 export function readWalkThroughLog(
   ctx: Pick<Context, "stderr">,
   workspace: string,
-): WalkThroughEvent[] {
+): readonly WalkThroughEvent[] {
   return readLog(ctx, logFile(workspace), parseEvent);
 }
 

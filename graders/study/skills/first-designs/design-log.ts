@@ -52,7 +52,10 @@ export type DesignEvent =
  * The events in the order written. A corrupt line is skipped with a warning, and stays in the file.
  * @param ctx receives the warning
  */
-export function readDesignLog(ctx: Pick<Context, "stderr">, workspace: string): DesignEvent[] {
+export function readDesignLog(
+  ctx: Pick<Context, "stderr">,
+  workspace: string,
+): readonly DesignEvent[] {
   return readLog(ctx, logFile(workspace), parseEvent);
 }
 

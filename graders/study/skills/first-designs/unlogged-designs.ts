@@ -12,7 +12,7 @@ import { SILENT } from "../../../model/silent.ts";
  * are appended to the file.
  */
 export async function readWholeDesignLog(ctx: Context, workspace: string): Promise<DesignEvent[]> {
-  const log = readDesignLog(ctx, workspace);
+  const log = [...readDesignLog(ctx, workspace)];
   const logged = new Set(
     log.flatMap((it) => {
       if (it.kind === "judged") return it.folder ?? it.system;

@@ -2,8 +2,9 @@ import type { Context } from "../../../model/context.ts";
 import { selfRatedScore } from "../../../rounds/design/report/discussion.ts";
 import { readDrillAnswers } from "../../drills/drill-log.ts";
 import { type PastRound, readPastRounds } from "../../past-rounds/read-past-rounds.ts";
-import { isSkill } from "../../../designs/problem/skills.ts";
+import { isSkill, type Skill } from "../../../designs/problem/skills.ts";
 import type { Evidence } from "../evidence.ts";
+import { readBuiltSkills } from "./built-skills.ts";
 import { firstAnswers } from "./first-answers.ts";
 
 /** `question` identifies the question across drills and interviews. */
@@ -13,12 +14,11 @@ type Answer = Omit<Evidence, "discounts"> & { readonly question: string };
 export async function readPredictionEvidence(ctx: Context, workspace: string): Promise<Evidence[]> {
   const rounds = await readPastRounds(ctx, workspace);
   if (rounds.length === 0) return [];
-  // Imported lazily, because it loads the grader, which the site's first page must not need.
-  const { skillOfTest } = await import("../first-designs/check-skills.ts");
+  const skillOf = await loadSkillOfCheck();
   return withDiscounts(
     rounds.flatMap(({ system, folder, at, predictions }) =>
       predictions.flatMap(({ check, ask, isRight }): Answer | [] => {
-        const skill = skillOfTest(check);
+        const skill = skillOf(check);
         const origin = { kind: "round", folder } as const;
         const question = `${system} ${check}`;
         return skill === undefined
@@ -27,6 +27,14 @@ export async function readPredictionEvidence(ctx: Context, workspace: string): P
       }),
     ),
   );
+}
+
+async function loadSkillOfCheck(): Promise<(check: string) => Skill | undefined> {
+  const built = readBuiltSkills();
+  // Imported lazily, because it loads the grader, which the site's first page must not need.
+  if (built === undefined) return (await import("../first-designs/check-skills.ts")).skillOfTest;
+  const skills = new Map(Object.entries(built.checks));
+  return (check) => skills.get(check);
 }
 
 /** Evidence from self-rated answers in drills and interviews. A question asked in both counts as the same question. */

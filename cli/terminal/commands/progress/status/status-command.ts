@@ -23,7 +23,7 @@ export async function run(
   warnOfUnreadableWork(ctx, findWorkspace(ctx.cwd));
   if (skill !== undefined) return await showSkill(ctx, skill, json === true);
   const sources = await readStatus(ctx);
-  const readiness = await readReadiness(ctx);
+  const readiness = await readReadiness(ctx, { listsReplaced: html !== undefined });
   const { status, agenda } = sources;
   if (html !== undefined) {
     const { readProgress } = await import("../../../../../graders/study/status/read-progress.ts");
