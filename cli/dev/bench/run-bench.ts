@@ -5,6 +5,10 @@ const BENCHMARKS: Readonly<Record<string, readonly [usage: string, measures: str
     "[--python] [--every n] [--beside <built checkout>] [slug…]",
     "the wait for a grade, against vitest run",
   ],
+  commands: [
+    '[--all] [--runs n] [--beside <built checkout>] ["year: status"…]',
+    "the CPU time of commands, in an empty folder and after a year of use",
+  ],
   watch: ["[saves]", "from a save to the results in kata watch, against vitest --watch"],
   sim: ["[--kill-rate] [slug…]", "the simulator's events a second, and the cost of a failure"],
   board: ["[built checkout]", "the start of the app, and an edit of the whiteboard"],
