@@ -33,6 +33,19 @@ export function weaklyMemoized<Key extends object, Result>(
   };
 }
 
+/** Memoizes a function that returns the same for all values with one key. It evicts nothing, so it suits a single task. */
+export function memoizedBy<Value, Result>(
+  keyOf: (value: Value) => string,
+  compute: (value: Value) => Result,
+): (value: Value) => Result {
+  const known = new Map<string, Result>();
+  return (value) => {
+    const key = keyOf(value);
+    if (!known.has(key)) known.set(key, compute(value));
+    return known.get(key) as Result;
+  };
+}
+
 /** Memoizes a parser of a worksheet's section, whose result has line numbers and so depends on the section's first line. */
 export function memoizedSection<Result>(
   parse: (text: string, firstLine: number) => Result,

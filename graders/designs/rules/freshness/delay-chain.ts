@@ -2,6 +2,7 @@ import type { Blueprint, Route } from "../../calculate/blueprint.ts";
 import { consumerOf, type Step, isCacheRead, isLocal, rootOf } from "../../model/design.ts";
 import { sum } from "../../quantity/score.ts";
 import { secondsOf } from "../../problem/attributes.ts";
+import { memoizedBy, weaklyMemoized } from "../../text/memoized.ts";
 import { cachesBefore } from "./miss-only-work.rule.ts";
 import { delaySecondsOf, serverTimersOf, ttlSecondsOf } from "./timer-delays.ts";
 import { periodsToReader } from "./window-delay.ts";
@@ -21,6 +22,14 @@ interface Change {
   readonly limitSeconds: number;
 }
 
+/** How far a search has come, backwards from a read towards the change. */
+interface Search {
+  readonly visited: readonly Route[];
+  readonly seconds: number;
+  /** The least delay with which any branch of the search has reached each place. */
+  readonly reached: Map<string, number>;
+}
+
 /**
  * Returns the delays, in order, between a change of some data and a response that shows it.
  * Uses the quickest path by which the request reads that data.
@@ -33,12 +42,14 @@ export function delayChain(
 ): Delay[] {
   const reads = reader.steps.filter(({ verb, branch }) => verb === "read" && branch !== "rare");
   const own = reads.filter(({ name }) => name === data);
-  const cachesOf = (read: Step): Step[] => cachesBefore(blueprint, read, reader.steps);
+  const cachesOf = weaklyMemoized((read: Step) => cachesBefore(blueprint, read, reader.steps));
+  const caches = new Set(own.flatMap(cachesOf));
+  const timersOf = memoizedBy(placeOf, (read) => timersBefore(blueprint, reader, read, change));
   const chains: Delay[][] = [];
   for (const source of own) {
-    if (own.some((it) => cachesOf(it).includes(source))) continue;
+    if (caches.has(source)) continue;
     const tiers = reads.filter((it) => it === source || cachesOf(source).includes(it));
-    let chain = timersBefore(blueprint, reader, source, change);
+    let chain = timersOf(source);
     for (const tier of tiers.toReversed())
       if (tier !== source || blueprint.fallbackOf(tier) !== undefined)
         chain = throughCache(blueprint, tier, chain, change);
@@ -68,7 +79,7 @@ function timersUntil(
   blueprint: Blueprint,
   read: Step,
   after: readonly string[],
-  visited: readonly Route[] = [],
+  search?: Search,
 ): Delay[] | undefined {
   // Assume no delay for a store that no step writes, such as a replica, or if the design
   // leaves out a request that makes the change.
@@ -76,6 +87,12 @@ function timersUntil(
     blueprint.writersOf(read.to, read.name).size === 0 ||
     after.some((id) => blueprint.sketched.includes(id));
   if (mayBeCurrent && !isCacheRead(read)) return [];
+  if (search !== undefined) {
+    // Jobs can feed one another in very many orders, so go on only from the quickest way to a place.
+    if ((search.reached.get(placeOf(read)) ?? Infinity) <= search.seconds) return undefined;
+    search.reached.set(placeOf(read), search.seconds);
+  }
+  const visited = search?.visited ?? [];
   const ways: Delay[][] = [];
   for (const route of blueprint.routes) {
     const isJob = route.task?.isInternal !== false;
@@ -84,15 +101,25 @@ function timersUntil(
       const timers = serverTimersOf(update).map((it) => ({ seconds: it.everySeconds ?? 0 }));
       timers.push({ seconds: delaySecondsOf(blueprint, update) });
       const polls = isJob && consumerOf(update) === undefined;
+      const further: Search = {
+        visited: [...visited, route],
+        seconds: (search?.seconds ?? 0) + totalSeconds(timers),
+        reached: search?.reached ?? new Map(),
+      };
       const inputs = route.steps
         .filter((it) => polls && it.verb === "read" && it.line <= update.line)
-        .map((it) => timersUntil(blueprint, it, after, [...visited, route]));
+        .map((it) => timersUntil(blueprint, it, after, further));
       const input = quickest(inputs);
       const isUnrelated = visited.length > 0 && inputs.length > 0 && input === undefined;
       if (!isUnrelated) ways.push([...(input ?? []), ...timers]);
     }
   }
   return quickest(ways);
+}
+
+/** The same for all reads that see the same updates. */
+function placeOf(read: Step): string {
+  return [read.to.name, read.name, isLocal(read), isCacheRead(read)].join("\n");
 }
 
 /** Whether a step changes what a read finds: a write there, or a server's periodic reload of its memory. */
@@ -132,8 +159,11 @@ function withCopy(chain: Delay[], copy: Delay): Delay[] {
   return last.seconds >= copy.seconds ? chain : chain.with(-1, copy);
 }
 
+function totalSeconds(chain: readonly Delay[]): number {
+  return sum(chain.map(({ seconds }) => seconds));
+}
+
 function quickest(chains: readonly (Delay[] | undefined)[]): Delay[] | undefined {
-  const totalSeconds = (chain: Delay[]): number => sum(chain.map(({ seconds }) => seconds));
   const known = chains.filter((it) => it !== undefined);
   return known.toSorted((a, b) => totalSeconds(a) - totalSeconds(b))[0];
 }

@@ -5,7 +5,7 @@ import type { Message } from "../../text/message.ts";
 import { type Finding, gate } from "../check.ts";
 import { unlessExempt } from "../conditions/conditions.ts";
 import { defineMessage, type Rule } from "../rule.ts";
-import { delayChain } from "./delay-chain.ts";
+import { type Delay, delayChain } from "./delay-chain.ts";
 import { lateSources } from "./late-sources.rule.ts";
 import { lateSteps } from "./late-steps.rule.ts";
 import { stuckWindows } from "./sliding-windows.rule.ts";
@@ -48,11 +48,15 @@ export const STACKED_DELAYS_RULE: Rule<typeof MESSAGES> = {
 
 /** Finds the first data that a request gets too late, although no single timer or TTL is to blame. */
 function stackedDelays(blueprint: Blueprint, reader: Route): Finding[] {
+  const chains = new Map<string, Delay[]>();
   for (const read of reader.steps.filter(({ verb }) => verb === "read")) {
     const fresh = stalenessLimit(blueprint, reader, read.name);
     if (fresh === undefined) continue;
     const limitSeconds = blueprint.value(fresh.within);
-    const chain = delayChain(blueprint, reader, read.name, { after: fresh.after, limitSeconds });
+    const chain =
+      chains.get(read.name) ??
+      delayChain(blueprint, reader, read.name, { after: fresh.after, limitSeconds });
+    chains.set(read.name, chain);
     const ageSeconds = sum(significantPeriods(chain.map((it) => it.seconds)));
     if (chain.length < 2 || ageSeconds <= limitSeconds) continue;
     const changers = fresh.after.flatMap((id) => blueprint.route(id) ?? []);
