@@ -1,5 +1,13 @@
-import type { Blueprint } from "./blueprint.ts";
-import { ancestorsOf, chainOf, type Step, isOneMessage, stepNameOf } from "../model/design.ts";
+import type { Blueprint, Route } from "./blueprint.ts";
+import {
+  ancestorsOf,
+  chainOf,
+  type Step,
+  isOneMessage,
+  rootOf,
+  stepNameOf,
+} from "../model/design.ts";
+import { weaklyMemoized } from "../text/memoized.ts";
 import { stopsThatLose } from "./stopped-retries.ts";
 
 /** The longest period of a job that still counts as crash recovery: one day, as for a nightly reconciliation. */
@@ -22,6 +30,27 @@ export function repairs(blueprint: Blueprint, step: Step, lost: Step): boolean {
     step.verb === "send" && queues.includes(step.to) && !isSentElsewhere(blueprint, step, lost);
   return (isSameStep || resends) && !isStoppedAgain(blueprint, step, lost);
 }
+
+/** The reads that other jobs make on their own initiative, before they make up for a step that `route` has lost. */
+export function readsBeforeRepair(blueprint: Blueprint, route: Route, lost: Step): readonly Step[] {
+  return repairReadsIn(blueprint)(route)(lost);
+}
+
+const repairReadsIn = weaklyMemoized((blueprint: Blueprint) =>
+  weaklyMemoized((route: Route) => {
+    const jobs = blueprint.routes.filter((it) => it !== route && it.task?.isInternal !== false);
+    return weaklyMemoized((lost: Step) =>
+      jobs.flatMap((job) => {
+        const { steps } = blueprint.withReruns(job, route.request);
+        return steps
+          .slice(0, steps.findLastIndex((step) => repairs(blueprint, step, lost)) + 1)
+          .filter(
+            (it) => it.verb === "read" && rootOf(it).verb !== "deliver" && job.steps.includes(it),
+          );
+      }),
+    );
+  }),
+);
 
 /**
  * Whether work that a job resubmits is rejected as a duplicate before it reaches the lost step, just as a retry

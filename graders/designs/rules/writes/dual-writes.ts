@@ -19,7 +19,7 @@ import { ask, type AtStep, placeOf, questionAt } from "../ask.ts";
 import { type Finding, gate } from "../check.ts";
 import { defineMessage } from "../rule.ts";
 import { reportedStep, lostWorkPhrase } from "../steps/reported-step.ts";
-import { isTooSlowToRecover, repairs } from "../../calculate/repair-steps.ts";
+import { isTooSlowToRecover, readsBeforeRepair } from "../../calculate/repair-steps.ts";
 import { type LostStep, weakLinks } from "./unawaited-writes.ts";
 import { crashHeadline } from "../headline.ts";
 import { lastCommitted, withoutOthersPolls } from "./left-rows.ts";
@@ -247,22 +247,11 @@ function repairReads(blueprint: Blueprint, route: Route, first: Step, effect: St
     .slice(0, route.steps.indexOf(effect) + 1)
     .filter(({ verb }) => verb === "write")
     .map(({ name }) => name);
-  const isRepair = (step: Step): boolean => repairs(blueprint, step, effect);
-  const searchesOf = (job: Route): Step[] => {
-    const { steps } = blueprint.withReruns(job, route.request);
-    return steps
-      .slice(0, steps.findLastIndex(isRepair) + 1)
-      .filter((step) => job.steps.includes(step));
-  };
-  return blueprint.routes
-    .filter((it) => it !== route && it.task?.isInternal !== false)
-    .flatMap(searchesOf)
-    .filter((step) => rootOf(step).verb !== "deliver")
-    .filter(
-      (step) =>
-        (step.verb === "read" && step.to === first.to && left.includes(step.name)) ||
-        readsOpenJournal(step, route, first, effect),
-    );
+  return readsBeforeRepair(blueprint, route, effect).filter(
+    (read) =>
+      (read.to === first.to && left.includes(read.name)) ||
+      readsOpenJournal(read, route, first, effect),
+  );
 }
 
 /**

@@ -2,6 +2,7 @@ import type { Blueprint, Route } from "../../calculate/blueprint.ts";
 import { isAfterFailure, isAlternative } from "../../model/branches.ts";
 import { consumerOf, type Step, stepNameOf, stepsBefore } from "../../model/design.ts";
 import { commitTogether } from "../../model/retry-keys.ts";
+import { weaklyMemoized } from "../../text/memoized.ts";
 
 /* Works out which rows a crashed request leaves behind, and which job looks for them. */
 
@@ -50,8 +51,7 @@ export function withoutOthersPolls(
   route: Route,
   polls: readonly Step[],
 ): Step[] {
-  const writesFor = (poll: Step, { steps }: Route): Step[] =>
-    steps.filter((it) => it.verb === "write" && seeksPending(poll, it));
+  const writesFor = (poll: Step, request: Route): readonly Step[] => writesSoughtIn(request)(poll);
   const finishes = (poll: Step, request: Route): boolean =>
     writesFor(poll, request).some(({ attributes }) => attributes.state === "pending");
   if (!polls.some((poll) => finishes(poll, route))) return [...polls];
@@ -61,6 +61,12 @@ export function withoutOthersPolls(
       !routes.some((other) => other.task !== undefined && finishes(poll, other)),
   );
 }
+
+const writesSoughtIn = weaklyMemoized(({ steps }: Route) =>
+  weaklyMemoized((poll: Step) =>
+    steps.filter((it) => it.verb === "write" && seeksPending(poll, it)),
+  ),
+);
 
 /** Whether a write is an update that lists its values, and none of them is a status. */
 function keepsStatus({ statement, attributes }: Step): boolean {

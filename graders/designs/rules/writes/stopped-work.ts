@@ -63,10 +63,15 @@ function lossAt(
         : gate({ rule: "dual-write", params }, effect);
     // A job may find the work by any row that is stored before the crash.
     const rows = [stop, ...stepsBefore(stop, steps).filter(isDurableWrite)];
-    const outcomes = stepsToResume(effect, stop, steps).flatMap((step) =>
-      rows.map((row) => unlessRepaired(blueprint, route, row, step, [finding])),
+    const outcomes: Finding[][] = [];
+    const isRepaired = stepsToResume(effect, stop, steps).some((step) =>
+      rows.some((row) => {
+        const outcome = unlessRepaired(blueprint, route, row, step, [finding]);
+        outcomes.push(outcome);
+        return outcome.length === 0;
+      }),
     );
-    if (outcomes.some((it) => it.length === 0)) continue;
+    if (isRepaired) continue;
     return outcomes.find(([it]) => it?.isQuestion) ?? outcomes[0] ?? [];
   }
   return [];
