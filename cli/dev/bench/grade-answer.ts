@@ -15,13 +15,18 @@ export function answerOf(system: System): string {
   });
 }
 
+export function gradedDesignOf(
+  system: System,
+  text: string,
+): ReturnType<typeof gradeWorksheet>["design"] {
+  return gradeWorksheet(system, parseWorksheet(text), { threshold: PASS_MARK_PERCENT }).design;
+}
+
 /**
  * Parses and grades a worksheet.
  * @throws Error if its design cannot be computed, because such a grade would be misleadingly fast
  */
 export function gradeAnswer(system: System, text: string): void {
-  const { design } = gradeWorksheet(system, parseWorksheet(text), {
-    threshold: PASS_MARK_PERCENT,
-  });
+  const design = gradedDesignOf(system, text);
   if (design?.isComputed !== true) throw new Error(JSON.stringify(design?.problems));
 }

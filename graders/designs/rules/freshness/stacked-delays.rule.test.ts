@@ -1,5 +1,6 @@
-import { expect, test } from "vitest";
-import { gatesOf, type Toy } from "../../../fixtures/toy-design.ts";
+import { expect, test, vi } from "vitest";
+import { gatesOf, type Toy, toyRoute } from "../../../fixtures/toy-design.ts";
+import { delayChain } from "./delay-chain.ts";
 
 const rows = { loss: "rebuilt", fresh: { within: "minute", after: ["put"] } };
 const READ = "API->>DB: read rows";
@@ -63,4 +64,18 @@ test.for<[string, Toy, boolean]>([
 ])("%s", ([, toy, isLate]) => {
   const found = gatesOf({ rows, ...toy }).map(({ rule }) => rule);
   expect(found).toEqual(isLate ? ["delays-add-up"] : []);
+});
+
+test("jobs that feed one another are not tried in every order", () => {
+  const rewrite = `loop every 10s\nWorker->>DB: read rows\nWorker->>DB: write rows\nend`;
+  const placesTried = (count: number): number => {
+    const job = [SNAPSHOT.job, ...Array(count).fill(rewrite)].join("\n```\n\n```\n");
+    const [blueprint, reader] = toyRoute({ rows, ...SNAPSHOT, job, put: batched("30s") }, "get");
+    expect(blueprint.routes).toHaveLength(count + 3);
+    const writersOf = vi.spyOn(blueprint, "writersOf");
+    const chain = delayChain(blueprint, reader, "rows", { after: ["put"], limitSeconds: 60 });
+    expect(chain).toEqual([{ seconds: 30 }, { seconds: 40 }]);
+    return writersOf.mock.calls.length;
+  };
+  expect(placesTried(6)).toBeLessThanOrEqual(3 * placesTried(2));
 });
