@@ -8,6 +8,7 @@ import { BoxFinder } from "./box-finder.ts";
 import type { Call } from "./call.ts";
 import { type Notes, readBoxes } from "./read-boxes.ts";
 import { type DiagramNote, readSequences, type Sequence } from "./read-sequence.ts";
+import { splitAtTimers } from "./split-timers.ts";
 import { guessKind } from "./guess-kind.ts";
 import { CAPACITIES } from "../../problem/capacities.ts";
 
@@ -40,11 +41,16 @@ export function readDrawing(parts: DesignParts, { task }: Assignment, notes: Not
     return { boxes: [], diagrams: [] };
   }
   const finder = new BoxFinder(table, notes, parts);
-  const diagrams = sections.map(({ request, line, sequences }) => {
+  const diagrams = sections.flatMap(({ request, line, sequences }) => {
     const calls = sequences.flatMap((it) => callsOf(it, finder));
     // Drop a diagram with an unresolved box. That is already reported, and tracing would cause follow-up errors.
     const drawn = calls.every((call) => call !== undefined) ? calls : [];
-    return { request, line, calls: drawn, notes: sequences.flatMap((it) => it.notes) };
+    return splitAtTimers({
+      request,
+      line,
+      calls: drawn,
+      notes: sequences.flatMap((it) => it.notes),
+    });
   });
   const withKinds = mapBoxes({ boxes: finder.boxes, diagrams }, (box, calls) => {
     if (callsServices(box, calls)) return asWorker(box, notes);
