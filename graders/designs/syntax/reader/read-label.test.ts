@@ -144,6 +144,7 @@ describe("a line with one reading needs no confirmation", () => {
     ["Kafka->Worker: deliver clicks to every machine", "deliver [route=all]"],
     ["DB->Kafka: change data capture (Debezium)", "relay"],
     ["API->Stripe: call charge", "call"],
+    ["API->Redis: subscribe to the user's channel", "deliver"],
     ["API->DB: write links in the background", "write links {async=yes}"],
     ["API->DB: insert links with auto increment id", "write links [id=counter, mode=insert]"],
     ["API->DB: write links with an auto-incrementing key", "write links [id=counter]"],

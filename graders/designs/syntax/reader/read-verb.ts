@@ -4,6 +4,7 @@ import type { ArrowKind } from "./arrow.ts";
 import { mentionedData } from "./find-data.ts";
 import { isInPhrase, phraseAt } from "./match-phrase.ts";
 import { opensConnection } from "./opens-connection.ts";
+import { readSubscription } from "./read-subscription.ts";
 import type { Surroundings } from "./reading.ts";
 import type { ParseState } from "./parse-state.ts";
 import { stemFor } from "./tokenize.ts";
@@ -71,6 +72,7 @@ function operationOf(
   if (isFirst && means === PLAIN_VERBS[kind] && (kind !== "server" || word.verb.form === "own"))
     return { ...PLAIN, word };
   if (around.isDotted) return withoutVerb(around);
+  if (readSubscription(statement, around)) return { operation: "deliver" };
   if (kind === "provider") return callOfProvider(statement, around, undefined);
   if (kind === "store") return atStore(statement, around, word);
   if (kind === "queue") return atQueue(statement, word);
