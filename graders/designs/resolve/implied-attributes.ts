@@ -13,6 +13,7 @@ import type { DesignTask } from "../problem/design-parts.ts";
 import { isLookalike, purposeOf } from "../text/field-purpose.ts";
 import { isSameName, lastWord, nameWords } from "../text/names.ts";
 import type { PassContext } from "./pass.ts";
+import { isTime } from "./tables/column-kinds.ts";
 
 /**
  * Matches the first word of a column that holds the request's own idempotency key. It excludes the key
@@ -92,11 +93,8 @@ function fromTables(
  * Finds the unique column in which a write stores the client's idempotency key. A `request_id` column may be an
  * ID that the server generates, so it counts only if the API operation's input has it too.
  */
-export function callerKeyOf(
-  write: Step,
-  { name: table, columns }: WrittenEntity,
-  input: string,
-): string | undefined {
+export function callerKeyOf(write: Step, entity: WrittenEntity, input: string): string | undefined {
+  const { name: table, columns } = entity;
   const isDenial = ({ attributes }: Step): boolean =>
     ["fresh", "none"].includes(attributes.key ?? "");
   if (ancestorsOf(write).some(isDenial)) return undefined;
@@ -107,9 +105,44 @@ export function callerKeyOf(
     KEY_WORD.test(word) || nameWords(table).includes(word);
   const isFromClient = (name: string): boolean =>
     !/^req(?:uest)?_?id$/i.test(name) || /req(?:uest)?[ _-]?id|idempot/i.test(input);
-  return keys.find(
+  const named = keys.find(
     ({ name }) => isOwn(nameWords(name)) && isFromClient(name) && mayStore(write, name),
-  )?.name;
+  );
+  if (named !== undefined) return named.name;
+  const isClientsKey = (name: string): boolean =>
+    purposeOf(name) === "key" && !isLookalike(name) && isOwn(nameWords(name)) && isFromClient(name);
+  return columnFilledWith(write, entity, isClientsKey);
+}
+
+/**
+ * The column that an insert fills with such a parameter, whatever the column's name. It must be in a unique key whose
+ * other columns a retry repeats too, so none may get the time or a new ID.
+ */
+function columnFilledWith(
+  { statement }: Step,
+  { name, keys }: WrittenEntity,
+  isWanted: (parameter: string) => boolean,
+): string | undefined {
+  if (statement?.kind !== "access" || statement.effect !== "insert") return undefined;
+  const parameterIn = (column: string): string | undefined => {
+    const value = statement.set.find((it) => isSameName(it.column, column))?.value;
+    return value?.kind === "param" ? value.name : undefined;
+  };
+  const hasWanted = (column: string): boolean => isWanted(parameterIn(column) ?? "");
+  const isRepeated = (column: string): boolean =>
+    hasWanted(column) ||
+    (parameterIn(column) !== undefined && !isOwnId(name, column) && !isTime({ name: column }));
+  return keys
+    .filter(
+      ({ kind, columns }) => (kind === "primary" || kind === "unique") && columns.every(isRepeated),
+    )
+    .flatMap(({ columns }) => columns)
+    .find(hasWanted);
+}
+
+/** Whether a column is the row's own ID, which the server may make anew for each attempt. */
+function isOwnId(table: string, column: string): boolean {
+  return [table, ""].some((it) => isSameName(`${it} id`, column)) || lastWord(column) === "uuid";
 }
 
 /**
@@ -124,8 +157,7 @@ function naturalKeyOf({ statement }: Step, { name, keys }: WrittenEntity): strin
   )
     return undefined;
   const isSent = (column: string): boolean =>
-    ![name, ""].some((it) => isSameName(`${it} id`, column)) &&
-    lastWord(column) !== "uuid" &&
+    !isOwnId(name, column) &&
     purposeOf(column) !== "key" &&
     statement.set.some((it) => isSameName(it.column, column) && it.value.kind === "param");
   return keys

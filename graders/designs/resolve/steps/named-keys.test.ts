@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { gradeEdited } from "../../../fixtures/design-sheet.ts";
+import { gradeEdited, judgeChanged } from "../../../fixtures/design-sheet.ts";
 
 // The seats have the primary key (eventID, seatID), and a job copies the events to a search index.
 test.for([
@@ -60,3 +60,21 @@ test.for([
   expect(design!.problems).toEqual([]);
   expect(findings.map(({ rule }) => rule)).not.toContain("ask-operation-input");
 });
+
+test.for([
+  ["holdID", []],
+  ["unknownID", [["key=by:idempotencyKey", "key=by:holdID", "key=none"]]],
+] as const)(
+  "bookings with the key (eventID, holdID), and a payment keyed by %s",
+  ([key, offers]) => {
+    const dataModel = `seats(eventID pk, seatID pk, status, holdID, heldUntil)
+    bookings(eventID pk, holdID pk, userID, status)`;
+    const buy = `sequenceDiagram
+    Fan->>Booking service: buy
+    Booking service->>Booking DB: write bookings + write seats
+    Booking service->>Provider: charge with idempotency key ${key}`;
+    const { questions } = judgeChanged("ticket-booking", { dataModel, requests: { buy } });
+    const asked = questions.filter(({ rule }) => rule === "confirm-key");
+    expect(asked.map(({ choices }) => choices.map(({ answer }) => answer))).toEqual(offers);
+  },
+);

@@ -1,4 +1,11 @@
-import { consumerOf, type Design, type Step, type Path, stepsBefore } from "../../model/design.ts";
+import {
+  consumerOf,
+  type Design,
+  type Step,
+  type Path,
+  stepNameOf,
+  stepsBefore,
+} from "../../model/design.ts";
 import { mapSteps } from "../../model/map-steps.ts";
 import type { WrittenEntity, WrittenKey } from "../../model/written-entity.ts";
 import type { Attributes } from "../../problem/attributes.ts";
@@ -46,7 +53,11 @@ export function resolveNamedKeys(paths: readonly Path[], context: PassContext): 
   const keyName = (step.attributes.key ?? "").slice("by:".length);
   const possible = possibleKeys(assignment.task, { paths, keys, pickable }, path, step);
   const resolved = possible.get(findName([...possible.keys()], keyName) ?? "");
-  if (resolved === undefined) askForKey(step, keyName, [...possible.keys()], proposals);
+  if (resolved === undefined) {
+    const shared = sharedIds(assignment.task, keys, path, step);
+    const offered = [...possible.keys()].filter((it) => findName(shared, it) === undefined);
+    askForKey(step, keyName, offered, proposals);
+  }
   // A job's step has a copy in each request that starts the job, and all copies get the same key.
   const next = mapSteps(paths, (it) => {
     if (it.line !== step.line || it.attributes.key !== step.attributes.key || it.part !== step.part)
@@ -59,6 +70,17 @@ export function resolveNamedKeys(paths: readonly Path[], context: PassContext): 
 
 function namesKey({ attributes }: Step): boolean {
   return /^by:./.test(attributes.key ?? "");
+}
+
+/** The IDs of the rows that requests compete for, such as a seat. As the key of a call, rivals would share them. */
+function sharedIds(task: DesignTask, { model }: Sheet["keys"], path: Path, step: Step): string[] {
+  const { contested = [], doneAfter = {} } = task.requests[path.request ?? ""] ?? {};
+  if (step.verb !== "call" || !Object.values(doneAfter).includes(stepNameOf(step))) return [];
+  return contested
+    .filter((name) => !(name in doneAfter))
+    .flatMap((name) => model.placements.get(task.data[name]?.entity ?? "")?.[0]?.table ?? [])
+    .flatMap(uniqueIdsOf)
+    .flatMap(({ name, isRowId }) => (isRowId ? name : []));
 }
 
 function askForKey(step: Step, name: string, possible: string[], proposals: Proposals): void {
@@ -120,9 +142,26 @@ function idsOfOtherRows(
     .flatMap((it) => tableOf(it) ?? [])
     .filter((it) => it !== own);
   const ids = others.flatMap(uniqueIdsOf);
-  // One column of a composite key is not unique. Accept it in place of the whole key only if there is no other ID.
-  const wholeKeys = ids.filter(({ isPartOfKey }) => !isPartOfKey);
+  // One column of a composite key is not unique. It stands for the whole key if it tells the rows of one parent apart,
+  // or if there is no other ID.
+  const { tables } = sheet.keys.model;
+  const wholeKeys = ids.filter((it) => !it.isPartOfKey || endsItsOnlyKey(tables, it.column));
   return wholeKeys.length > 0 ? wholeKeys : ids;
+}
+
+/**
+ * Whether a column ends each unique key that has it, and those are all in one table, like `hold_id` in `(event_id,
+ * hold_id)`. A column that is in the keys of several tables names something that many rows share.
+ */
+function endsItsOnlyKey(tables: readonly WrittenEntity[], column: string): boolean {
+  const isIt = (name = ""): boolean => isSameName(name, column);
+  const [owner, other] = tables.filter(
+    (table) =>
+      table.columns.some((it) => it.isUnique && isIt(it.name)) ||
+      isIt(`${singular(table.name)}_id`),
+  );
+  const keys = owner?.keys.filter(({ kind, columns }) => kind !== "index" && columns.some(isIt));
+  return other === undefined && keys?.every(({ columns }) => isIt(columns.at(-1))) === true;
 }
 
 /**
