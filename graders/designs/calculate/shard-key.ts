@@ -2,6 +2,7 @@ import { type Box, type Step, spreadsByItself, stepNameOf } from "../model/desig
 import type { Blueprint } from "./blueprint.ts";
 import { generalKindOf } from "../problem/capacities.ts";
 import { mayKnowKey, statesKey } from "./known-keys.ts";
+import { readersOfLocalIndex } from "./local-indexes.ts";
 import { spreadEventWrites } from "./event-rows.ts";
 import { mainPlacementOf } from "./placement-of.ts";
 
@@ -30,7 +31,11 @@ export function spreadOf(blueprint: Blueprint, box: Box, name: string): Spread |
     ({ request, takes }) =>
       blueprint.route(request)?.steps.some((step) => stepNameOf(step) === takes) !== true,
   );
-  const assumed = [...scatters, ...unaware.map(({ request }) => request)];
+  const assumed = [
+    ...scatters,
+    ...unaware.map(({ request }) => request),
+    ...readersOfLocalIndex(blueprint, box, name, key),
+  ];
   const isTold = (request: string): boolean =>
     readsOf(blueprint, request, box, name).some(
       (read) => statesKey(blueprint, read, key) && mayKnowKey(blueprint, read, key),

@@ -9,6 +9,7 @@ type ProductFact =
   | "uniqueIndex" // a key-value store that can keep columns other than the primary key unique
   | "globalUniqueIndex" // keeps a key unique across shards
   | "noGlobalUniqueIndex" // checks a unique key only within one shard
+  | "globalSecondaryIndex" // a secondary index has partitions of its own, so a read by it asks one shard
   | "globalTransactions" // commits across shards
   | "insertOverwrites" // an insert replaces a row with the same key, unless it has a condition
   | "noRowLocks" // a read cannot lock a row for a later write
@@ -75,11 +76,12 @@ const ROWS: readonly (readonly [BoxKind, names: string, ...ProductFact[]])[] = [
   ["sql", "tidb, oceanbase, ydb, fauna, faunadb", "nearestKind", ...DISTRIBUTED_SQL],
   ["sql", "citus", "nearestKind", ...LOCAL_INDEXES, "repeatableReadRefuses"],
   ["sql", "singlestore", "nearestKind", ...LOCAL_INDEXES],
-  ["kv", "cassandra, scylla, scylladb, hbase, big table", "noGlobalUniqueIndex", ...PUT_ONLY],
+  ["kv", "cassandra, hbase, big table", "noGlobalUniqueIndex", ...PUT_ONLY],
+  ["kv", "scylla, scylladb", "noGlobalUniqueIndex", "globalSecondaryIndex", ...PUT_ONLY],
   ["kv", "cosmos, cosmosdb", "uniqueIndex", "noGlobalUniqueIndex", "noRowLocks"],
   ["kv", "keyspaces", "nearestKind", "noGlobalUniqueIndex", ...PUT_ONLY],
   // DynamoDB's `PutItem` overwrites, but its `INSERT` fails on a duplicate.
-  ["kv", "dynamo, dynamodb", ...LOCAL_INDEXES, "noRowLocks"],
+  ["kv", "dynamo, dynamodb", ...LOCAL_INDEXES, "globalSecondaryIndex", "noRowLocks"],
   ["kv", "mongo, mongodb", "uniqueIndex", ...LOCAL_INDEXES],
   ["kv", "documentdb, neo4j", "nearestKind", "uniqueIndex"],
   ["kv", "firestore", "globalTransactions", "serializableByDefault"],

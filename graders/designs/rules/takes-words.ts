@@ -9,6 +9,7 @@ const ABOUT_WRITTEN_STEPS: ReadonlySet<Diagnostic["rule"]> = new Set([
   "finishing-job-not-checked",
   "flaw-not-checked",
   "job-not-run",
+  "limit-not-checked",
   "lookup-not-checked",
   "own-answer-not-checked",
   "ranking-not-checked",

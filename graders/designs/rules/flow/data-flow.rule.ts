@@ -9,14 +9,16 @@ import {
   uncheckedSecrets,
 } from "./client-access.ts";
 import { ID_LIST_MESSAGES, unresolvedIds } from "./id-lists.ts";
+import { LIMITED_READ_MESSAGES, limitedReads } from "./limited-reads.ts";
 import { RANKING_MESSAGES, rankingFindings, uncheckedRankings } from "./rankings.ts";
 import { missingSources, SOURCE_MESSAGES, unwrittenData } from "./sources.ts";
 import { missingTotalColumns, overwrittenTotals, TOTAL_MESSAGES } from "./totals.ts";
-import { unknowns } from "../evidence.ts";
+import { requestsAmong, unknowns } from "../evidence.ts";
 
 const MESSAGES = {
   ...SOURCE_MESSAGES,
   ...ID_LIST_MESSAGES,
+  ...LIMITED_READ_MESSAGES,
   ...TOTAL_MESSAGES,
   ...RANKING_MESSAGES,
   ...BYPASS_MESSAGES,
@@ -31,10 +33,12 @@ export const DATA_FLOW_RULE: Rule<typeof MESSAGES> = {
   stage: "design",
   needsAllRequests: true,
   check: checkDataFlow,
-  evidence: ({ blueprint }) =>
-    unknowns(
+  evidence: ({ blueprint }) => [
+    ...unknowns(
       [uncheckedRankings, uncheckedSecrets, unwrittenData].flatMap((list) => list(blueprint)),
     ),
+    ...requestsAmong(blueprint.routes).flatMap((route) => limitedReads(blueprint, route)),
+  ],
   messages: MESSAGES,
   checks: {
     dataFlow: {
