@@ -24,7 +24,9 @@ const EVERYDAY = [
   "new: list cache",
   "year: list idempotency",
   "year: status",
+  // Only a workspace saves the grades, so the first of these grades every worksheet in each run.
   "new: group compare ../group",
+  "year: group compare ../group",
 ];
 const OTHERS = [
   "--help",

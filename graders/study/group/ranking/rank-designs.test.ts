@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { PACKAGE_ROOT } from "../../../files/package-root.ts";
+import { folderWith } from "../../../fixtures/folder-with.ts";
 import { share } from "../../../fixtures/sample-shares.ts";
 import { SHORTENER_SHEETS } from "../../../fixtures/shortener-sheets.ts";
 import { wholeSheet } from "../../../fixtures/whole-shortener.ts";
@@ -7,12 +7,12 @@ import { rankDesigns } from "./rank-designs.ts";
 
 const { sound, roomy, halfDrawn } = SHORTENER_SHEETS;
 
-async function rank(sheets: Record<string, string>) {
+async function rank(sheets: Record<string, string>, workspace = folderWith({})) {
   const shares = Object.entries(sheets).map(([name, sheet]) => ({
     ...share(name),
     designs: [{ system: "url-shortener", sheet }],
   }));
-  return (await rankDesigns(PACKAGE_ROOT, shares)).designs[0]!.standings;
+  return (await rankDesigns(workspace, shares)).designs[0]!.standings;
 }
 
 test("with equal challenges and points, the lower cost decides", async () => {
@@ -66,4 +66,11 @@ test("sizes that kata chose count", async () => {
   const unsized = sound.replace(/^\| Redis .*/m, "| Redis | cache | | | | key |");
   const { passes, challenges } = (await rank({ unsized }))[0]!;
   expect([passes, challenges!.passed]).toEqual([true, challenges!.of]);
+});
+
+test("saved grades give the same standings, also for a design that is overloaded or half drawn", async () => {
+  const workspace = folderWith({ ".kata/group.json": "{}" });
+  const overloaded = sound.replace("| service | 25 |", "| service | 1 |");
+  const first = await rank({ sound, overloaded, halfDrawn }, workspace);
+  expect(await rank({ sound, overloaded, halfDrawn }, workspace)).toEqual(first);
 });

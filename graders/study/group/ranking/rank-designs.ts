@@ -11,18 +11,19 @@ import { checkTitle } from "../../../designs/advice/wording/check-title.ts";
 import { statementOf } from "../../../designs/advice/wording/word.ts";
 import { type Finding, isAsked } from "../../../designs/rules/check.ts";
 import { comparisonOf } from "../../../designs/rules/look-up.ts";
-import { memoized } from "../../../designs/text/memoized.ts";
-import { MAX_COUNT } from "../../../model/input-limits.ts";
 import { KataError } from "../../../model/kata-error.ts";
 import { pointsOf } from "../../../rounds/design/report/score-round.ts";
 import { sheetSubject } from "../../../worksheets/sheet-subject.ts";
 import type { LeftOut } from "../files/read-member-file.ts";
 import type { Share } from "../files/share.ts";
+import { gradeUnlessCached } from "./grade-unless-cached.ts";
 import { identicalWork } from "./identical-work.ts";
 import { overlapClasses } from "./overlap-classes.ts";
 import { withPlaces } from "./places.ts";
 import { weakPointsOf } from "./weak-points.ts";
 import { isTest } from "../../../designs/judge/challenges/test-list.ts";
+
+const UNGRADED = "it cannot be graded";
 
 /** A member's design, graded locally. A share holds only the worksheet, and no result. */
 export interface DesignResult {
@@ -94,11 +95,17 @@ export async function rankDesigns(
   const leftOut: LeftOut[] = [];
   for (const slug of [...slugs].filter((it) => it === (only ?? it)).toSorted()) {
     const system = await openOrWhy(workspace, slug);
-    const grade = typeof system === "string" ? () => system : graderFor(system);
-    const results = shares.flatMap(({ as, file, designs: own = [] }) => {
+    const shared = shares.flatMap(({ as, file, designs: own = [] }) => {
       const sheet = own.find((it) => it.system === slug)?.sheet;
-      if (sheet === undefined) return [];
-      const result = grade(sheet);
+      return sheet === undefined ? [] : { as, file, sheet };
+    });
+    const sheets = shared.map(({ sheet }) => sheet);
+    const outcomes =
+      typeof system === "string"
+        ? new Map(sheets.map((sheet) => [sheet, system]))
+        : gradeUnlessCached(workspace, system, sheets, (sheet) => outcomeOf(system, sheet));
+    const results = shared.flatMap(({ as, file, sheet }) => {
+      const result = outcomes.get(sheet) ?? UNGRADED;
       if (typeof result !== "string") return { ...result, member: as };
       leftOut.push({ file, part: `the design of ${slug}`, why: result });
       return [];
@@ -176,18 +183,6 @@ async function openOrWhy(workspace: string, slug: string): Promise<System | stri
 /** A worksheet's result, or why there is none. */
 type Outcome = Omit<DesignResult, "member"> | string;
 
-/** Memoized graders by slug. The app asks again after every change, and grading a hundred worksheets takes seconds. */
-const GRADERS = new Map<string, { definition: string; grade: (sheet: string) => Outcome }>();
-
-function graderFor(system: System): (sheet: string) => Outcome {
-  const definition = JSON.stringify(system);
-  const known = GRADERS.get(system.slug);
-  if (known?.definition === definition) return known.grade;
-  const grade = memoized((sheet) => outcomeOf(system, sheet), MAX_COUNT.shares);
-  GRADERS.set(system.slug, { definition, grade });
-  return grade;
-}
-
 function outcomeOf(system: System, text: string): Outcome {
   if (parseWorksheet(text).front?.system !== system.slug)
     return "it is not a worksheet for that design problem";
@@ -197,7 +192,7 @@ function outcomeOf(system: System, text: string): Outcome {
   } catch (error) {
     // Don't let one member's worksheet crash the ranking of the others.
     if (error instanceof KataError && error.code === "site-unreachable") throw error;
-    return "it cannot be graded";
+    return UNGRADED;
   }
   const { report, ...terms } = graded;
   const design = report.design?.isComputed === true ? report.design : undefined;
