@@ -10,6 +10,13 @@ const FAST_E2E = ["grade", "group", "bad-packs", "outside-input", "start", "work
   (name) => `${name}.test.ts`,
 );
 
+/** Most tests in these folders grade whole designs, or run whole commands or interviews. */
+const SLOW_FOLDERS = [
+  "graders/designs/{advice,authoring,judge,resolve,rules,walk-through}",
+  "graders/rounds/design",
+  "cli/{llm,mcp,terminal/commands}",
+].map((folder) => `${folder}/**/*.test.ts`);
+
 /** These grade many designs, or verify many definitions. */
 const SWEEPS = [
   "cli/app/pages/designs/compare/main-differences.test.ts",
@@ -17,25 +24,16 @@ const SWEEPS = [
   "cli/dev/released-grades/released-grades.test.ts",
   "cli/scrambled-messages.test.ts",
   "cli/ui/worksheet/whole-report.test.ts",
-  "graders/designs/authoring/verify/{check-walk-through,passing-edits,planted-mistakes,surviving-mutants,unmet-claims,verify-system}.test.ts",
-  "graders/designs/advice/{advice,agenda/wrong-designs,blocked-runs,compare/compare-designs,fix-gate}.test.ts",
-  "graders/designs/advice/{notation/find-notation,review,wording/{own-params,quoted-text}}.test.ts",
-  "graders/designs/judge/{api-credit,points/lead-estimates,table-keys}.test.ts",
-  "graders/designs/judge/verdict/{our-designs,phrased-steps,question-count,rule-questions}.test.ts",
-  "graders/designs/rules/{empty-protections,published-designs,supported-answers}.test.ts",
-  "graders/designs/resolve/{names/natural-names,steps/propose/proposals,written-forms}.test.ts",
-  "graders/designs/syntax/document/saved-sheets.test.ts",
+  "graders/designs/syntax/{document/saved-sheets,writer/offer-readings}.test.ts",
   "graders/designs/problem/guarantee.test.ts",
   "graders/editor/{build/clauses,build/listed-fixes,line/line,suggest/suggest-change}.test.ts",
-  "graders/designs/walk-through/{level/judge-level,options/step-options}.test.ts",
-  "graders/rounds/design/{challenges/challenges,interviewer/interviewer,interviewer/typed-answers}.test.ts",
-  "graders/rounds/design/{defense/defense,events-agree,search-questions,probes/why/why}.test.ts",
   "graders/study/{debrief/debrief,drills/flaws/flaws}.test.ts",
   "graders/worksheets/tricky-designs.test.ts",
 ];
 
 /** `npm run test:e2e` runs these, `SLOW_DOM` and `SLOW_ISOLATED`. `npm test` runs all other files. */
 const SLOW = [
+  ...SLOW_FOLDERS,
   ...SWEEPS,
   ...readdirSync(new URL(E2E, import.meta.url))
     .filter((file) => file.endsWith(".test.ts") && !FAST_E2E.includes(file))
@@ -48,8 +46,7 @@ const SLOW = [
   "graders/katas/verify/{checks/scaling-round,checks/verdicts-kept,verdicts/carry-scores}.test.ts",
   "graders/kit/{check/linear/explain,check/linear/linearizable,sim/determinism}.test.ts",
   "cli/terminal/dialogues/{interview/interview,watch/watch-file}.test.ts",
-  "cli/mcp/{loose-calls,redrawing,round-tools,statements,study-tools}.test.ts",
-  "cli/terminal/commands/{design/play-level,setup/doctor}.test.ts",
+  "cli/app/whiteboard/draw/place-box.test.ts",
   "cli/ui/grade/grade-text.test.ts",
   "cli/workspace/adapter/{broken-drills,reading/pack-course,reading/read-manual,search/search,self-ratings}.test.ts",
   "cli/workspace/{adapter/rounds,rounds/design/interview-report,three-front-ends,zip/workspace-zip}.test.ts",
@@ -58,7 +55,6 @@ const SLOW = [
   "graders/class/{intake/read-submissions,sheets/class-sheets}.test.ts",
   "graders/python/{interpreter/interpreter,load-subject}.test.ts",
   "graders/records/history/history-file.test.ts",
-  "graders/rounds/design/assisted/draw-dictation.test.ts",
   "graders/serve/{contract,log-and-provider,check/check-service}.test.ts",
 ];
 
