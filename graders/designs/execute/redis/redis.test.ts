@@ -42,6 +42,17 @@ test.each<[string, (string | number)[], Reply]>([
   expect(play(...lines).replies.at(-1)).toEqual(reply);
 });
 
+// The members and the first three ranges are from the documentation of ZRANGEBYSCORE.
+test.each([
+  ["1 2", ["one", "two"]],
+  ["(1 2", ["two"]],
+  ["(1 (2", []],
+  ["-inf (3", ["one", "two"]],
+])("the scores %s include %j", (bounds, members) => {
+  const { replies } = play("a ZADD k 1 one 2 two 3 three", `a ZRANGEBYSCORE k ${bounds}`);
+  expect(replies.at(-1)).toEqual(members);
+});
+
 test("equal states have equal JSON, whatever led to them", () => {
   const one = play("a SET x 1", "a SADD s p q", "a WATCH x s", "b MULTI");
   const other = play(

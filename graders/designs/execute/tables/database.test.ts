@@ -4,7 +4,7 @@ import { disconnect, type Product } from "./database.ts";
 import { Connections } from "./fixtures/connections.ts";
 import { MYSQL_SCRIPTS } from "./fixtures/mysql-scripts.ts";
 import { POSTGRESQL_SCRIPTS } from "./fixtures/postgresql-scripts.ts";
-import { holdsTable, STOCK } from "./fixtures/tables.ts";
+import { expression, holdsTable, plainTable, STOCK } from "./fixtures/tables.ts";
 
 function open(product: Product = "postgresql"): Connections {
   const tables = [STOCK, holdsTable(product === "postgresql")];
@@ -30,6 +30,16 @@ describe("PostgreSQL", () => {
 
 describe("MySQL", () => {
   it.each(Object.entries(MYSQL_SCRIPTS))("%s", (_, script) => {
+    expect(open("mysql").play(script)).toBe(script);
+  });
+
+  it("commits an open transaction at BEGIN", () => {
+    const script = `
+      a: BEGIN
+      a: UPDATE stock SET n = 0 WHERE id = 1
+      a: BEGIN
+      a: ROLLBACK
+      b: SELECT n FROM stock WHERE id = 1 => (0)`;
     expect(open("mysql").play(script)).toBe(script);
   });
 
@@ -83,6 +93,29 @@ describe("execute", () => {
     ).toMatchObject({
       rows: [{ count: 2, most: 5, "count 3": 0 }],
     });
+  });
+
+  it.each(["postgresql", "mysql"] as const)("%s releases a shared lock at COMMIT", (product) => {
+    const script = `
+      a: BEGIN
+      a: SELECT n FROM stock WHERE id = 1 FOR SHARE => (1)
+      b: SELECT n FROM stock WHERE id = 1 FOR UPDATE NOWAIT => locked
+      a: COMMIT
+      b: SELECT n FROM stock WHERE id = 1 FOR UPDATE NOWAIT => (1)`;
+    expect(open(product).play(script)).toBe(script);
+  });
+
+  it("finds that the sum and the average of no rows are NULL", () => {
+    const query = "SELECT count(*), sum(n), avg(n) FROM stock WHERE id = 9";
+    expect(open().send("a", query)).toBe("(0,null,null)");
+  });
+
+  it("rejects a row whose CHECK is false, and accepts one whose CHECK is unknown", () => {
+    const table = { ...plainTable("rooms", "id", "n"), checks: [expression("n >= 0")] };
+    const script = `
+      a: INSERT INTO rooms VALUES (1, -1) => check
+      a: INSERT INTO rooms VALUES (1, NULL) => 1`;
+    expect(new Connections({ product: "postgresql", tables: [table] }).play(script)).toBe(script);
   });
 
   it("never generates a value twice", () => {

@@ -180,6 +180,14 @@ test.each<[string, TicketDesign, string]>([
     "ask-name",
   ],
   [
+    "an unknown value that decides whether a unique index applies",
+    {
+      tables: `${SEATS}\nreservations(id pk, seat_id, is_live, unique (seat_id) where is_live = true)`,
+      reserve: `API->>DB: INSERT INTO reservations (seat_id, is_live) VALUES (:seatId, :flag)\n${HOLD}`,
+    },
+    "ask-name",
+  ],
+  [
     "a branch in English that guards a version check",
     {
       setup: "start: seats(status = 'free', version = 0)",

@@ -126,6 +126,19 @@ describe("a correct design passes both challenges", () => {
         ),
       },
     ],
+    [
+      "a refusal with the status 400",
+      {
+        reserve: lines(
+          HOLD,
+          "alt no row changed",
+          "API-->>Fan: 400",
+          "else",
+          "API-->>Fan: 201",
+          "end",
+        ),
+      },
+    ],
     ["a sweeper", sweeper("30s", `${FREE} WHERE status = 'held' AND held_until < now()`)],
     [
       "a sweeper that works row by row",
@@ -195,6 +208,15 @@ describe("a correct design passes both challenges", () => {
         "critical atomic script",
         `API->>Redis: EXISTS ${KEY}, and stop if result = 1`,
         `API->>Redis: SET ${KEY} {userId} EX 600`,
+        "end",
+      ),
+    ],
+    [
+      "an atomic script with PEXPIRE",
+      redisHold(
+        "critical atomic script",
+        `API->>Redis: SETNX ${KEY} {userId}`,
+        `API->>Redis: PEXPIRE ${KEY} {holdTime}`,
         "end",
       ),
     ],

@@ -39,6 +39,10 @@ test.each([
     "set state to held only if holder is empty or holder is not :userId and n is at least 2",
     "SET state = 'held' WHERE holder IS NULL OR (holder != :userId AND n >= 2)",
   ],
+  [
+    "set state to held where n is at most 1 and b is less than 2 and c is more than 3 and ends is after now",
+    "SET state = 'held' WHERE n <= 1 AND b < 2 AND c > 3 AND ends > now()",
+  ],
 ])("update seats %s says the same as its SQL", (words, sql) => {
   const { parts, ignored, ambiguities } = readStep(`API->DB: update seats ${words}`);
   expect([ignored, ambiguities]).toEqual([[], []]);

@@ -21,7 +21,10 @@ test.each([
   ["HINCRBY a:1 n -2", { set: [{ column: "n", value: { op: "+", args: [{}, constant(-2)] } }] }],
   [
     "ZREMRANGEBYSCORE a:1 0 now - 60",
-    { effect: "delete", command: { args: [{}, {}, { op: "-" }] } },
+    {
+      effect: "delete",
+      command: { args: [{}, {}, { op: "-", args: [{ kind: "now" }, constant(60)] }] },
+    },
   ],
   ["XREADGROUP GROUP g c COUNT 5 STREAMS jobs >", { key: { text: "jobs" } }],
   ["FCALL_RO peek 2 a:1 a:2 x", { effect: "read", keys: [{}, {}], args: [constant("x")] }],

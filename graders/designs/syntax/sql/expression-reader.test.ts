@@ -19,6 +19,7 @@ test.each<[string, Expr]>([
   ["NOT a = b AND c", op("and", op("not", op("=", a, b)), c)],
   ["a - b - c", op("-", op("-", a, b), c)],
   ["a + b * c", op("+", a, op("*", b, c))],
+  ["a + b % c", op("+", a, op("%", b, c))],
   ["a || b + c", op("||", a, op("+", b, c))],
   ["a = b IS NULL", op("is null", op("=", a, b))],
   ["a BETWEEN 1 AND b AND c", op("and", op("between", a, constant(1), b), c)],
