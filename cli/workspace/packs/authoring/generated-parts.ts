@@ -44,7 +44,7 @@ export function chapterTable(entries: readonly CatalogEntry[]): string {
     level,
     String(minutes),
   ]);
-  return markdownTable(["kata", "what you build", "level", "minutes"], rows);
+  return markdownTable(["kata", "what you build", "difficulty", "minutes"], rows);
 }
 
 /** Every kata, chapter by chapter. */
@@ -64,7 +64,7 @@ export function catalogTable(entries: readonly CatalogEntry[], katasDir = "katas
     ),
   );
   return markdownTable(
-    ["chapter", "kata", "what you build", "level", ...pythonColumn, "minutes"],
+    ["chapter", "kata", "what you build", "difficulty", ...pythonColumn, "minutes"],
     rows,
   );
 }
