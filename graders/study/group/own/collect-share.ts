@@ -36,7 +36,7 @@ export interface Collected {
 export async function collectShare(ctx: Context, choice: ShareChoice): Promise<Collected> {
   const workspace = findWorkspace(ctx.cwd);
   const records = readRecords(ctx);
-  const drawn = ownDesigns(ctx, workspace, choice.editedAt);
+  const drawn = await ownDesigns(ctx, workspace, choice.editedAt);
   const { designs: keptDesigns = [], grades: keptGrades = [] } = choice.kept ?? {};
   const chosen = drawn.filter(
     ({ system }) => choice.isChosen(system) || keptDesigns.some((it) => it.system === system),

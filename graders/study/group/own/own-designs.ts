@@ -1,12 +1,7 @@
 import { statSync } from "node:fs";
 import { join } from "node:path";
-import { parseWorksheet } from "../../../designs/syntax/document/parse-worksheet.ts";
-import { isDrawn } from "../../../designs/syntax/document/read-design-parts.ts";
-import { isInside } from "../../../files/canonical-path.ts";
-import { warnIfDamaged } from "../../../files/state-file.ts";
 import type { Context } from "../../../model/context.ts";
 import { interviewFolder } from "../../../rounds/design/interview-folder.ts";
-import { readSheetFile } from "../../../rounds/design/read-sheet-file.ts";
 import { storedRounds } from "../../past-rounds/stored-rounds.ts";
 import { ownSheets } from "../../worksheets/own-sheets.ts";
 import type { SharedDesign } from "../files/share-details.ts";
@@ -21,24 +16,26 @@ export interface OwnDesign extends SharedDesign {
 export type EditedAt = (file: string) => Date;
 
 /** For each problem that the user has drawn: their worksheet, or else the one from their latest interview. */
-export function ownDesigns(
+export async function ownDesigns(
   ctx: Context,
   workspace: string,
   editedAt: EditedAt = (file) => statSync(file).mtime,
-): OwnDesign[] {
+): Promise<OwnDesign[]> {
+  const rounds = storedRounds(ctx, workspace);
+  const names = ownSheets(workspace);
+  if (rounds.length === 0 && names.length === 0) return [];
+  // The parser is large, so the site downloads it only if there is a worksheet to read.
+  const { readDrawnSheet } = await import("./read-drawn-sheet.ts");
   const read = (file: string, isRound: boolean): OwnDesign[] => {
-    const sheet = isInside(workspace, file)
-      ? (warnIfDamaged(ctx, () => readSheetFile(file)) ?? "")
-      : "";
-    const { front, design } = parseWorksheet(sheet);
-    if (front === undefined || design === undefined || !isDrawn(design)) return [];
-    return [{ system: front.system, sheet, editedAt: editedAt(file).toISOString(), isRound }];
+    const drawn = readDrawnSheet(ctx, workspace, file);
+    if (drawn === undefined) return [];
+    return [{ ...drawn, editedAt: editedAt(file).toISOString(), isRound }];
   };
-  const ofRounds = storedRounds(ctx, workspace)
+  const ofRounds = rounds
     .toSorted((a, b) => a.at.getTime() - b.at.getTime())
     .flatMap(({ folder }) => read(interviewFolder(join(workspace, folder)).worksheet, true));
   // Use only worksheets named after their problem. Any other may be a friend's, or our answer.
-  const ofWorksheets = ownSheets(workspace).flatMap((name) =>
+  const ofWorksheets = names.flatMap((name) =>
     read(join(workspace, "worksheets", `${name}.md`), false).filter((it) => it.system === name),
   );
   const bySystem = new Map([...ofRounds, ...ofWorksheets].map((it) => [it.system, it]));
