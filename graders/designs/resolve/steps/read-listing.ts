@@ -10,6 +10,7 @@ import type { Frame } from "../../syntax/drawing/read-sequence.ts";
 import type { Reading } from "../../syntax/reader/reading.ts";
 import { splitLabel, type WrittenStatement } from "../../syntax/reader/split-label.ts";
 import { frameAt } from "./timed-calls.ts";
+import { statusesIn } from "../../syntax/drawing/statuses-in.ts";
 
 /** A node, with the blocks around it that are not part of the tree yet. */
 interface Entry {
@@ -67,8 +68,7 @@ function nodesOfCall(call: Call, reading: Reading): ListingNode[] {
   if (nodes.length > 0) return nodes;
   if (!isReply || !["logic", "proxy"].includes(from.capacity.role))
     return [{ kind: "message", ...arrow }];
-  const statuses = [...text.matchAll(/\b[2-5]\d\d\b/g)].map(([status]) => Number(status));
-  return [{ kind: "reply", ...arrow, statuses }];
+  return [{ kind: "reply", ...arrow, statuses: statusesIn(text) }];
 }
 
 function nodesOfStatement(

@@ -2,6 +2,7 @@ import type { Isolation, Transaction, TransactionControl } from "../../model/sta
 import type { Call } from "../../syntax/drawing/call.ts";
 import type { ReadLabel } from "../../syntax/drawing/read-labels.ts";
 import type { Frame } from "../../syntax/drawing/read-sequence.ts";
+import { statusesIn } from "../../syntax/drawing/statuses-in.ts";
 import type { LabeledCall } from "./timed-calls.ts";
 
 /** A statement's place in a diagram: its call, and its index in that call's label. */
@@ -40,22 +41,32 @@ export function inTransactions(
   });
 }
 
-/** Whether a reply to a client stands between a step and the next `COMMIT`, in no block that the `COMMIT` is outside of. */
+/**
+ * Whether a reply to a client stands between a step and its `COMMIT`, in no block that the `COMMIT` is outside of. An
+ * error does not count, since it promises nothing.
+ */
 function repliesBeforeCommit(
   step: Place,
   controls: readonly Control[],
   labeled: readonly LabeledCall[],
 ): boolean {
-  const commit = controls.find((it) => it.action === "commit" && isBefore(step, it))?.call;
+  const next = controls.find((it) => ["begin", "commit"].includes(it.action) && isBefore(step, it));
+  if (next?.action !== "commit") return false;
+  const commit = next.call;
   return labeled.some(
-    ({ call: { line, to, arrow, frames } }) =>
-      commit !== undefined &&
+    ({ call: { line, to, arrow, frames, text } }) =>
       to.kind === "client" &&
       arrow === "dotted" &&
       line > step.call.line &&
       line < commit.line &&
+      !isError(text) &&
       frames.every((frame) => commit.frames.some((it) => isSameBranch(it, frame))),
   );
+}
+
+function isError(reply: string): boolean {
+  const statuses = statusesIn(reply);
+  return statuses.length > 0 && statuses.every((it) => it >= 400);
 }
 
 /** Finds the line of a `ROLLBACK` that undoes a transaction's writes on every run. */

@@ -34,12 +34,25 @@ test.for([
   expect(textOf(fault, "terminal")).toContain("nothing will ever delete `index`");
 });
 
+test("a reply does not wait for the commit of a later transaction", () => {
+  const put = `critical transaction
+    API->>DB: write rows
+    end
+    API-->>Client: 201
+    API->>DB: BEGIN
+    API->>DB: write audit
+    API->>DB: COMMIT`;
+  expect(gatesOf({ put })).toEqual([]);
+});
+
 test.each([
   ["API-->>Client: 201\nAPI->>DB: write outbox [commit=together]", [fails("answer-before-disk")]],
   ["API->>DB: write outbox [commit=together]\nAPI-->>Client: 201", []],
   ["API-->>Client: 201\nAPI->>DB: COMMIT", [fails("answer-before-disk")]],
   ["API->>DB: COMMIT\nAPI-->>Client: 201", []],
   ["opt duplicate\nAPI-->>Client: 409\nend\nAPI->>DB: COMMIT\nAPI-->>Client: 201", []],
+  ["API-->>Client: 409 if it is taken\nAPI->>DB: COMMIT\nAPI-->>Client: 201", []],
+  ["API-->>Client: 201 or 409\nAPI->>DB: COMMIT", [fails("answer-before-disk")]],
 ])("a reply waits for its transaction to commit: %j", (steps, expected) => {
   expect(gatesOf({ put: `API->>DB: write rows\n${steps}` })).toMatchObject(expected);
 });

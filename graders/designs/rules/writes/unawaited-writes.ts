@@ -34,7 +34,7 @@ export const UNAWAITED_WRITE_MESSAGES = {
     word: (p: LostStep): Message => ({
       what: `${capitalized(theRequest(p.request))} replies to its caller before anything is stored on disk.`,
       why: afterCrash(p),
-      hint: "Reply only after a database or a queue has stored the request.",
+      hint: "Reply only after a database or a queue has stored the request. A transaction stores nothing until its `COMMIT`.",
       lesson: "safeWrites",
     }),
     headline: (_, step) => crashHeadline(step, "The caller hears “done”, but nothing is on disk."),
