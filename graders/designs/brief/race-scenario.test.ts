@@ -127,6 +127,9 @@ describe("an update before the step that turns the loser away", () => {
     [[LOCK, TAKE], PASSED],
     [[UNDO, LOCK], PASSED],
     [[SELL, LOCK, "alt duplicate", UNDO, "API-->>Client: 409", "end"], PASSED],
+    [[SELL, LOCK, "opt failure", UNDO, "API-->>Client: 409", "end"], PASSED],
+    [[SELL, LOCK, "alt insert failed", UNDO, "API-->>Client: 409", "end"], PASSED],
+    [[SELL, "opt failure", UNDO, "end", LOCK], KEPT],
     [[UNDO, LOCK, "alt duplicate", SELL, "API-->>Client: 409", "end"], PASSED],
   ])("%j", ([lines = [], expected]) => {
     const { challenges, checks } = checkOwnQuestion(

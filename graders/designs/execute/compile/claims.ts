@@ -1,5 +1,6 @@
 import type { Blueprint } from "../../calculate/blueprint.ts";
 import type { Step } from "../../model/design.ts";
+import { isSameTable } from "../../model/own-values.ts";
 import type { Assignment } from "../../model/statement.ts";
 import type { Scenario } from "../../problem/scenario.ts";
 import { nameKey, type StatementInstruction } from "./program.ts";
@@ -30,7 +31,21 @@ export function claimOf(
   const first = accesses.values().find((it) => it.isWrite && it.data === access.data);
   if (first !== access && step !== undefined && isConditional(step)) return "may undo";
   if (statement.effect !== "update" || !statement.set.some(takes)) return undefined;
+  if (step !== undefined && isUndoneOnFailure(blueprint, step)) return undefined;
   return names.used.has(node) && statement.returns !== undefined ? undefined : "takes";
+}
+
+/** Whether the failure branch of a later write undoes an update. No scenario runs such a branch. */
+function isUndoneOnFailure({ routes }: Blueprint, update: Step): boolean {
+  const { steps = [] } = routes.find((it) => it.steps.includes(update)) ?? {};
+  const later = steps.slice(steps.indexOf(update) + 1);
+  return later.some(
+    (undo, at) =>
+      undo.branch === "rare" &&
+      undo.verb === "write" &&
+      isSameTable(undo, update) &&
+      later.slice(0, at).findLast(({ branch }) => branch !== "rare")?.verb === "write",
+  );
 }
 
 function isConditional({ lanes, branch, isOptional }: Step): boolean {
