@@ -1,5 +1,8 @@
 import { expect, test } from "vitest";
-import { gradeEdited } from "../../../fixtures/design-sheet.ts";
+import { editedSheet, gradeEdited } from "../../../fixtures/design-sheet.ts";
+import { blueprintOf } from "../../authoring/verify/design-file.ts";
+import { requestsAmong } from "../evidence.ts";
+import { limitedReads } from "./limited-reads.ts";
 
 const ALL = "SELECT followerID FROM follows WHERE followeeID = :authorId";
 
@@ -16,4 +19,23 @@ test.for([
     { skipsIncidents: true },
   );
   expect(design!.challenges.find(({ id }) => id === "followers")?.state).toBe(state);
+});
+
+test.for([
+  [
+    "fraud-detection",
+    "Scorer->>Counter cache: write counters",
+    "Scorer->>Archive: SELECT amount FROM decisions WHERE cardID = :cardId ORDER BY at DESC LIMIT 100",
+  ],
+  [
+    "typeahead",
+    "Aggregator->>Count store: write counts",
+    `Aggregator->>Count store: SELECT phrase FROM suggestions WHERE prefix = :prefix LIMIT 10
+    Aggregator->>Count store: write suggestions`,
+  ],
+] as const)("a limited read in %s is no fan-out", ([slug, step, added]) => {
+  const { subject, sheet } = editedSheet(slug, { edits: [[step, `${added}\n${step}`]] });
+  const blueprint = blueprintOf(subject, sheet);
+  const routes = requestsAmong(blueprint.routes);
+  expect(routes.flatMap((route) => limitedReads(blueprint, route))).toEqual([]);
 });

@@ -34,13 +34,18 @@ export function limitedReads(blueprint: Blueprint, route: Route & { request: str
   );
   const isForEach = (step: Step): boolean => {
     const count = way[stepNameOf(step)] ?? task?.counts[stepNameOf(step)];
-    return step.verb !== "read" && count !== undefined && blueprint.value(count) > 1;
+    // A fixed count, such as four thumbnails, does not depend on any list.
+    const isVariable = count !== undefined && Number.isNaN(Number(count));
+    return step.verb !== "read" && isVariable && blueprint.value(count) > 1;
   };
   return lookups.flatMap(({ data, finds }) => {
     const reads = steps.filter(({ verb, name }) => verb === "read" && name === data);
     const read = reads.find(isFirstPageOnly);
     if (read === undefined || reads.some(readsOn)) return [];
-    const repeated = steps.slice(steps.indexOf(read)).find(isForEach);
+    const later = steps.slice(steps.indexOf(read));
+    // The limit picks the rows that the request changes, such as two free seats or the ten best phrases.
+    if (later.some(({ verb, name }) => verb === "write" && name === data)) return [];
+    const repeated = later.find(isForEach);
     if (repeated === undefined) return [];
     const params = { request, finds, line: read.line, ...reportedStep(repeated) };
     return unknown({ rule: "limit-not-checked", params }, { check: "dataFlow", line: read.line });
