@@ -5,6 +5,7 @@ const PAY = "UPDATE seats SET status = 'paying' WHERE seatID IN (:seatIds) AND s
 const BOOK = `INSERT INTO bookings (bookingID, status, idempotencyKey) VALUES (:holdId, 'pending', :idempotencyKey)`;
 const SELL = "UPDATE seats SET status = 'sold' WHERE seatID IN (:seatIds) AND status = 'paying'";
 const CLOSE = "UPDATE bookings SET status = 'paid' WHERE bookingID = :holdId";
+const FREE = "UPDATE seats SET status = 'free' WHERE status = 'paying' AND heldUntil < now()";
 
 test.for([
   ["the seats first", [PAY, BOOK], "held", ["row-stuck"]],
@@ -12,7 +13,8 @@ test.for([
   ["one transaction", [`${PAY} + ${BOOK}`], "held", []],
   ["BEGIN and COMMIT", ["BEGIN", PAY, BOOK, "COMMIT"], "held", []],
   ["a job that frees the seats", [PAY, BOOK], "paying", []],
-] as const)("a crash while seats are being paid for, with %s", ([, writes, freed, rules]) => {
+  ["a reconciler that then frees the seats", [PAY, BOOK], "held", [], FREE],
+] as const)("a crash while seats are being paid for, with %s", ([, writes, freed, rules, last]) => {
   const buy = `sequenceDiagram
     Fan->>Gateway: buy
     Gateway->>Booking service: buy
@@ -35,6 +37,7 @@ test.for([
       Reconciler->>Booking DB: read bookings where status = 'pending'
       Reconciler->>Provider: call as a read-only query
       Reconciler->>Booking DB: ${SELL} + ${CLOSE}
+      ${last === undefined ? "" : `Reconciler->>Booking DB: ${last}`}
     end`;
   const verdict = judgeChanged("ticket-booking", { requests: { buy, reserve }, jobs });
   expect(findingsAt(verdict, "crash").map(({ rule }) => rule)).toEqual(rules);

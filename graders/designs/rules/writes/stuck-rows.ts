@@ -9,6 +9,7 @@ import {
   valuesTestedBy,
 } from "../../model/own-values.ts";
 import { goesOn } from "../../model/retry-keys.ts";
+import { rowTestsOf } from "../../model/row-tests.ts";
 import type { Expr } from "../../model/statement.ts";
 import type { ColumnValue } from "../../problem/column-values.ts";
 import type { Message } from "../../text/message.ts";
@@ -92,15 +93,29 @@ function isPickedUp(
   return routes.some(({ task, steps }) => {
     const isJob = task?.isInternal !== false;
     let hasRow = false;
+    let hasNoWork = false;
     for (const step of steps.filter((it) => !ownSteps.has(it))) {
+      hasNoWork &&= !(mayMatch(step) && searchesByAge(step));
+      if (hasNoWork) continue;
       if (step.verb === "write" && mayMatch(step) && mayChange(step, status)) return true;
       if (step.verb !== "read" || !isJob) continue;
       hasRow ||= mayMatch(step);
-      // The rest of this job works on the rows that it has found, and the crash has left none.
-      if (isSameTable(step, next) && !isStoredEarlier && !hasRow) return false;
+      // Until its next search, this job works on the rows that it has found, and the crash has left none.
+      hasNoWork = isSameTable(step, next) && !isStoredEarlier && !hasRow;
     }
     return false;
   });
+}
+
+/** Whether a step finds its rows by constants and a range alone, as in `status = 'paying' AND heldUntil < now()`. */
+function searchesByAge({ statement }: Step): boolean {
+  if (statement?.kind !== "access") return false;
+  const { equalities, others } = rowTestsOf(statement);
+  return (
+    equalities.every(({ value }) => value.kind === "const") &&
+    others.length > 0 &&
+    others.every((it) => it.kind === "op" && ["<", "<=", ">", ">="].includes(it.op))
+  );
 }
 
 /** Whether a step's condition is false for every row with this status. */
