@@ -148,7 +148,7 @@ describe("studying in the app", IN_BROWSER, () => {
     await page.setViewportSize(PHONE);
     await app.visit(page, "/manual");
     await page.getByRole("link", { name: "glossary" }).click();
-    await page.getByRole("link", { name: "limit", exact: true }).click();
+    await page.getByRole("link", { name: "your code's time" }).click();
     await page.locator("#budgets:focus").waitFor();
     await expectUsable(page);
 
