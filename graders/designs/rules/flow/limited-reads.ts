@@ -13,7 +13,7 @@ export const LIMITED_READ_MESSAGES = {
     word: (p: ReportedStep & { request: string; finds: string; line: number }): Message => ({
       what: `The read of ${p.finds} in line ${p.line} has a \`LIMIT\`, and nothing reads the next page. If there are more, no step will ${stepPhrase(p)} for the rest.`,
       action: inEveryFrontEnd(
-        "Remove the limit, or read page after page, with a condition such as `id > :cursor`.",
+        "Remove the limit, or read page after page, with a condition such as `id > :cursor` or in a `loop until the last page`.",
       ),
     }),
     examples: [

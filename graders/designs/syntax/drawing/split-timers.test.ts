@@ -4,7 +4,7 @@ import { blueprintOf, withChanges } from "../../authoring/verify/design-file.ts"
 
 test.for([
   ["another worker at the same store", "Reconciler->>Booking DB: read bookings", [2, 1]],
-  ["the same worker", "Map builder->>Booking DB: read bookings", [2, 1]],
+  ["the same worker", "Map builder->>Booking DB: read bookings", [3]],
   ["a relay of the first one's write", "Booking DB-)Reconciler: relay", [3]],
 ] as const)("a second timer with %s", ([, step, lengths]) => {
   const jobs = `sequenceDiagram

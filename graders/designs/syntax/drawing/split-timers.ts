@@ -19,7 +19,9 @@ export function splitAtTimers(diagram: Diagram): Diagram[] {
     const timer = timerOf(call);
     const previous = calls[at - 1];
     const isNewTimer = previous !== undefined && timer !== undefined && timer !== timerOf(previous);
-    if (isNewTimer && startsByItself(call, called)) {
+    // One server's timers share its memory: the first may read what the second writes.
+    const isOtherServer = jobs.at(-1)?.calls.every(({ from }) => from !== call.from) === true;
+    if (isNewTimer && isOtherServer && startsByItself(call, called)) {
       jobs.push({ line: timer, calls: [] });
       called.clear();
     }
