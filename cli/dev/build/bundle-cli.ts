@@ -1,4 +1,6 @@
 import { isAbsolute } from "node:path";
+import { BUILD_ID_FILE } from "../../../graders/katas/catalog/build-id.ts";
+import { shortHash } from "../../../graders/katas/catalog/hash/short-hash.ts";
 import { bundle, writeBundle } from "./bundle.ts";
 import {
   licenseNotices,
@@ -77,6 +79,7 @@ export async function run(step: BuildStep): Promise<void> {
     },
   );
   writeBundle(step, "dist/cli", files);
+  step.write(BUILD_ID_FILE, shortHash(files.map((it) => (it.type === "chunk" ? it.code : ""))));
   writeNotices(step, "dist/cli", licenseNotices(files));
 }
 

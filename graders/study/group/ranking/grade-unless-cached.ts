@@ -2,12 +2,12 @@ import { existsSync } from "node:fs";
 import { join } from "node:path";
 import type { System } from "../../../designs/problem/system.ts";
 import { readCache, writeState } from "../../../files/state-file.ts";
+import { buildId } from "../../../katas/catalog/build-id.ts";
 import { shortHash } from "../../../katas/catalog/hash/short-hash.ts";
-import { packageVersion } from "../../../katas/catalog/paths.ts";
 import { STATE } from "../../../records/workspace.ts";
 
 interface Cached<Grade> {
-  /** Identifies the version of kata and of the design problem. */
+  /** Identifies the build of kata and the design problem. */
   readonly stamp: string;
   readonly grades: readonly (readonly [sheet: string, grade: Grade])[];
 }
@@ -24,7 +24,7 @@ export function gradeUnlessCached<Grade>(
   grade: (sheet: string) => Grade,
 ): ReadonlyMap<string, Grade> {
   const file = join(workspace, STATE, "cache/group", `${system.slug}.json`);
-  const stamp = shortHash([packageVersion(), JSON.stringify(system)]);
+  const stamp = shortHash([buildId(), JSON.stringify(system)]);
   const parse = (json: unknown): Map<string, Grade> => {
     const cached = json as Cached<Grade>;
     return new Map(cached.stamp === stamp ? cached.grades : []);
