@@ -76,7 +76,10 @@ async function openBoard(main: string, sheet: string): Promise<Page> {
 /** Opens a worksheet's result in Review. */
 async function openResult(main: string, sheet: string): Promise<Page> {
   const page = await openBoard(main, sheet);
-  await page.getByLabel(/^(?:Tabs|Stages)$/).getByRole("button", { name: "Review" }).click();
+  await page
+    .getByLabel(/^(?:Tabs|Stages)$/)
+    .getByRole("button", { name: "Review" })
+    .click();
   await page.getByRole("region", { name: "Challenges" }).waitFor();
   // Switches to the result, which shows every component's load. An open challenge may not.
   const result = page.getByRole("button", { name: "Result", exact: true });
