@@ -93,7 +93,7 @@ test("Next opens a challenge that has passed with help while another was open", 
   click(/^Next $/);
   expect(openChallenge()).toEqual(["A trip ends while payments are down", "Passed with help"]);
   click(/^Next $/);
-  expect(textOf(".result-count")).toContain("1 passed with help");
+  expect(textOf(".result-count")).toContain("You had help with 1 of those that passed");
 });
 
 test("a dispute is stored, changes no state, and can be withdrawn", () => {

@@ -10,7 +10,7 @@ import {
  * modeled.
  */
 export function captionOf(script: ShownScript | undefined): string {
-  return script ? "kata runs a small script of this scene" : "kata runs the design's steps";
+  return script ? "kata runs a small script of this scene" : "An example with the design's steps";
 }
 
 export function givenText({ given }: Timeline): string {

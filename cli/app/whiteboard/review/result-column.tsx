@@ -28,7 +28,7 @@ export function ResultCount({ agenda }: { readonly agenda: readonly AgendaEntry[
   const verdict = isPassed ? "Your design passes" : "Not passed yet";
   const sentences = [
     brief && tests.length === 0 ? "No tests yet." : `${countOfTests(tests)}.`,
-    helped > 0 && `${helped} passed with help.`,
+    helped > 0 && `You had help with ${helped} of those that passed.`,
     isOnlyOpen && !brief && "Open blocks the pass.",
     !isPassed && whatRemains(agenda),
     isPassed &&

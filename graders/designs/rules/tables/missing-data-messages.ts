@@ -45,7 +45,7 @@ export const MISSING_DATA_MESSAGES = {
       readings = [],
     }: Role & { readings?: readonly ColumnReading[] }): Message => ({
       what: `No column of \`${table}\` holds ${holds}.`,
-      why: `The requests cannot work without that column. ${readingsSentence(readings)}`.trim(),
+      why: `A complete design stores that value. ${readingsSentence(readings)}`.trim(),
       action: inEveryFrontEnd(
         readings.length === 0
           ? `Add a column called \`${role}\` to that table.`
