@@ -35,7 +35,7 @@ const OTHERS = [
   "show caching",
   "plan",
   "history",
-  "practice",
+  "practice today --json",
   "worksheet list",
   "worksheet twitter --out -",
   "worksheet uber --for interviewer --out -",
