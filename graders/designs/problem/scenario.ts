@@ -107,9 +107,12 @@ export type CountedEffects = z.infer<typeof CountedEffects>;
 const Observation = {
   /**
    * `lostPayments` are calls that were refused, although the provider has kept their money. `keptUpdates` are calls that
-   * were refused after their update of contested data had committed.
+   * were refused after their update of contested data had committed. `unrecordedEffects` are calls that were
+   * refused after the provider had moved money for them, and whose work no other call has finished.
    */
-  count: z.enum(["successes", "refusals", "lostPayments", "keptUpdates"]).default("successes"),
+  count: z
+    .enum(["successes", "refusals", "lostPayments", "keptUpdates", "unrecordedEffects"])
+    .default("successes"),
   /** The calls and the effects that count. By default, all calls do. */
   of: z.array(z.union([CountedCalls, CountedEffects])).default([{}]),
   /** What happened instead of the expected outcome: "Both get it". */

@@ -39,8 +39,13 @@ export function mistakeIn(
     );
     return scene && { scene };
   }
-  if (!("above" in broken) || broken.count === "refusals") {
-    const refused = own.find(({ event }) => event.ends?.startsWith("refused"));
+  const isUnrecorded = broken.count === "unrecordedEffects";
+  if (!("above" in broken) || broken.count === "refusals" || isUnrecorded) {
+    const refused = own.find(
+      (it) =>
+        it.event.ends?.startsWith("refused") &&
+        (!isUnrecorded || ofCall(it).some(({ event }) => event.sent !== undefined)),
+    );
     // A call that follows a refused one is left out, so that refusal may be the cause.
     const steps =
       ofCall(refused).length > 0

@@ -3,7 +3,7 @@ import { nameKey } from "../compile/program.ts";
 import type { Schedule } from "./schedule.ts";
 import type { CallState, Sent } from "./world.ts";
 
-const COUNTED: Record<Expectation["count"], readonly CallState[]> = {
+const COUNTED: Record<Exclude<Expectation["count"], "unrecordedEffects">, readonly CallState[]> = {
   successes: ["succeeded"],
   refusals: ["refused", "refused and charged", "refused and stored"],
   lostPayments: ["refused and charged"],
@@ -45,18 +45,43 @@ export function isCounted({ of }: Expectation, { calls }: Schedule, sent: Sent):
   );
 }
 
+/**
+ * The calls that were refused after the provider had moved money for them, and that have not undone it. There are none
+ * if a call has succeeded without an effect of its own, since that is a retry, which may have finished their work.
+ */
+function unrecordedCalls({ calls, sent }: Observed): number[] {
+  const kindsOf = (at: number): string[] =>
+    sent.filter(({ call, kind }) => call === at && kind !== "").map(({ kind }) => kind);
+  if (calls.some((state, at) => state === "succeeded" && kindsOf(at).length === 0)) return [];
+  return calls.flatMap((state, at) => {
+    const [first, second] = kindsOf(at);
+    if (first === undefined || !state.startsWith("refused")) return [];
+    const isPaidOut = second === undefined && !["authorize", "charge", "void"].includes(first);
+    return state === "refused and charged" || isPaidOut ? [at] : [];
+  });
+}
+
 /** Returns the first expectation that can no longer be met. */
 export type ExpectationCheck = (observed: Observed) => Expectation | undefined;
 
 export function expectationCheckOf(schedule: Schedule): ExpectationCheck {
   const { never, must } = schedule.scenario;
-  const all = [...never, ...must];
+  // A wrong number of effects says more than an unrecorded one.
+  const isLast = ({ count }: Expectation): number => Number(count === "unrecordedEffects");
+  const all = [...never, ...must].toSorted((a, b) => isLast(a) - isLast(b));
   const tests = all.map((it) => brokenTestOf(it, schedule));
   return (observed) => all[tests.findIndex((isBroken) => isBroken(observed))];
 }
 
 function brokenTestOf(expectation: Expectation, schedule: Schedule): (it: Observed) => boolean {
   const own = callsOf(expectation, schedule);
+  const { count: counted } = expectation;
+  if (counted === "unrecordedEffects")
+    return (observed) => {
+      if (!observed.isOver) return false;
+      const { length } = unrecordedCalls(observed).filter((at) => own.includes(at));
+      return "above" in expectation ? length > expectation.above : length < expectation.atLeast;
+    };
   const countsEffects = expectation.of.some((it) => "effect" in it);
   // An `authorize` and its `capture` are one payment, so only the most frequent kind of call counts.
   const effectsIn = (sent: readonly Sent[]): number => {
@@ -67,7 +92,7 @@ function brokenTestOf(expectation: Expectation, schedule: Schedule): (it: Observ
     if ("atLeast" in expectation && countsEffects && !isOver) return false;
     const count = (...states: CallState[]): number =>
       own.filter((at) => states.includes(calls[at] as CallState)).length;
-    const observed = count(...COUNTED[expectation.count]) + (countsEffects ? effectsIn(sent) : 0);
+    const observed = count(...COUNTED[counted]) + (countsEffects ? effectsIn(sent) : 0);
     return "above" in expectation
       ? observed > expectation.above
       : observed + count("pending") < expectation.atLeast;

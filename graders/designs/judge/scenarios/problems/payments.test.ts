@@ -132,3 +132,40 @@ refunds(refund_id pk, payment_id index, idem_key unique, amount, status)`,
     expect(outcomeOf(steps, [reconciler.join("\n")])).toBe(expected);
   });
 });
+
+describe("money that has moved", () => {
+  const post = (id: string) =>
+    `API->>DB: INSERT INTO ledger (order_id, txn_id, account) VALUES (:orderId, ${id}, 'seller')`;
+  const outcomes = (key: string, status: string) =>
+    runOutcomes(PAYMENTS, {
+      tables: `payments(payment_id pk, order_id unique, total, refunded default 0, status)
+refunds(refund_id pk, idem_key unique)
+ledger(order_id, txn_id, account, unique (${key}))`,
+      boxes: BOXES,
+      setup: "let :refundId = new id\nstart twoRefunds: payments(total = :paidAmount)",
+      requests: {
+        pay: `Shop->>API: pay
+API->>DB: INSERT INTO payments (payment_id, order_id, status) VALUES (:paymentId, :orderId, 'pending')
+API->>PSP: charge with idempotency key :paymentId
+API->>DB: UPDATE payments SET status = 'paid' WHERE payment_id = :paymentId AND status = '${status}'
+${post(":paymentId")}`,
+        refund: `Shop->>API: refund
+API->>DB: BEGIN
+API->>DB: INSERT INTO refunds (refund_id, idem_key) VALUES (:refundId, :idempotencyKey)
+API->>DB: UPDATE payments SET refunded = refunded + :amount WHERE payment_id = :paymentId AND refunded + :amount <= total
+API->>DB: COMMIT
+API->>PSP: refund with idempotency key :refundId
+${post(":refundId")}`,
+      },
+    });
+  const CHARGED = "The card is charged, but the request fails before it records that";
+  const REFUNDED = "A refund is paid out, but the request fails before it records that";
+
+  test.each([
+    ["is recorded", "txn_id, account", "pending", "passed", "passed"],
+    ["hits the key of an earlier entry", "order_id, account", "pending", "passed", REFUNDED],
+    ["meets a condition that never holds", "txn_id, account", "started", CHARGED, "passed"],
+  ])("%s", (_, key, status, paidTwice, twoRefunds) => {
+    expect(outcomes(key, status)).toEqual({ paidTwice, twoRefunds });
+  });
+});
