@@ -4,6 +4,7 @@ import { addImpliedAttributes } from "./implied-attributes.ts";
 import { matchColumnData } from "./names/data-in-columns.ts";
 import { renameData } from "./names/rename-data.ts";
 import type { Pass } from "./pass.ts";
+import { separateAfterCommit } from "./steps/ended-transactions.ts";
 import { finishRequests } from "./steps/finish-requests.ts";
 import { addImpliedMisses } from "./steps/implied-misses.ts";
 import { resolveNamedKeys } from "./steps/named-keys.ts";
@@ -14,6 +15,7 @@ import { deriveFromValues } from "./values/derive-attributes.ts";
 /** The passes that turn the steps as drawn into the steps that the rules judge, in order. */
 export const PASSES: readonly Pass[] = [
   normalizeAttributes,
+  separateAfterCommit,
   shareDelays,
   renameData,
   matchColumnData,

@@ -75,7 +75,7 @@ test("the writes between BEGIN and COMMIT are one transaction", () => {
     read({ put })
       .steps.slice(1)
       .map(({ attributes }) => attributes.commit),
-  ).toEqual([undefined, "together", undefined]);
+  ).toEqual([undefined, "together", "separate"]);
 });
 
 test("a step in parallel runs beside its caller's previous call", () => {
