@@ -149,10 +149,18 @@ function compileStatement(
     ...cannotRun(unsupportedIn(schema, statement), line),
   ];
   const unrun = set.filter((it) => !runs(it));
+  const furtherUnrun = furtherRows?.map((row) => row.filter((it) => !runs(it)));
   const claim = claimOf(source, access, blueprint, sharedInputs);
   return {
     points,
-    instruction: { ...common, op: "statement", statement, unrun, ...(claim && { claim }) },
+    instruction: {
+      ...common,
+      op: "statement",
+      statement,
+      unrun,
+      ...(furtherUnrun && { furtherUnrun }),
+      ...(claim && { claim }),
+    },
   };
 }
 

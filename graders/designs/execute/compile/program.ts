@@ -94,6 +94,8 @@ export interface StatementInstruction extends StoreInstruction {
   readonly statement: Access;
   /** The assignments that no condition depends on, and whose values are unknown. They are only shown. */
   readonly unrun: readonly Assignment[];
+  /** The same for each of the statement's `furtherRows`. */
+  readonly furtherUnrun?: readonly (readonly Assignment[])[];
   /** What it does to contested data, if a scenario counts `keptUpdates`. */
   readonly claim?: "takes" | "may undo";
   /** The names that the statement reads. */

@@ -81,7 +81,7 @@ function printCommand(it: CommandInstruction, { process, scope }: Moment): Line 
 }
 
 function printStatement(
-  { statement, unrun }: StatementInstruction,
+  { statement, unrun, furtherUnrun = [] }: StatementInstruction,
   event: Event,
   keys: readonly string[],
   isWrong: boolean,
@@ -99,13 +99,7 @@ function printStatement(
       ", ",
     );
   const where = printWhere(condition?.expr, event, keys, isWrong);
-  const stored = [
-    ...set,
-    ...unrun.map((it): Assignment => ({
-      ...it,
-      value: { kind: "unknown", text: printExpr(it.value) },
-    })),
-  ];
+  const stored = shownAssignments(set, unrun);
   const returned = returns
     .map(({ value, as }) => printExpr(value) + (as ? ` AS ${as}` : ""))
     .join(", ");
@@ -126,22 +120,38 @@ function printStatement(
   if (effect === "delete") return [[text(`DELETE FROM ${table}`)], ...where, ...returning];
   if (effect === "update")
     return [[text(`UPDATE ${table}`)], [text("SET "), ...assign(stored)], ...where, ...returning];
+  const columns = stored.map(({ column }) => column);
+  const further = (statement.furtherRows ?? []).map((row, at) =>
+    shownAssignments(row, furtherUnrun[at] ?? []).toSorted(
+      (a, b) => columns.indexOf(a.column) - columns.indexOf(b.column),
+    ),
+  );
+  const values = [stored, ...further].map((row, at): Line => [
+    text(at === 0 ? "VALUES (" : "("),
+    ...list(row.map(({ value }) => value)),
+    text(at < further.length ? ")," : ")"),
+  ]);
   const conflict = onConflict?.set.length
     ? [text("ON CONFLICT DO UPDATE SET "), ...assign(onConflict.set)]
     : [text("ON CONFLICT DO NOTHING")];
   return [
-    [
-      text(
-        `${effect.toUpperCase()} INTO ${table} (${stored.map(({ column }) => column).join(", ")})`,
-      ),
-    ],
-    source
-      ? query(source, moment)
-      : [text("VALUES ("), ...list(stored.map(({ value }) => value)), text(")")],
+    [text(`${effect.toUpperCase()} INTO ${table} (${columns.join(", ")})`)],
+    ...(source ? [query(source, moment)] : values),
     ...(onConflict
       ? [conflict, ...printWhere(onConflict.condition?.expr, event, [], isWrong)]
       : []),
     ...returning,
+  ];
+}
+
+/** A row's assignments, and after them those that do not run, as they are written. */
+function shownAssignments(set: readonly Assignment[], unrun: readonly Assignment[]): Assignment[] {
+  return [
+    ...set,
+    ...unrun.map((it): Assignment => ({
+      ...it,
+      value: { kind: "unknown", text: printExpr(it.value) },
+    })),
   ];
 }
 

@@ -170,3 +170,13 @@ test("a run shows Redis keys with their expiry", () => {
 test("an open test has no runs", () => {
   expect(runsOf({ setup: "" })).toEqual([]);
 });
+
+test("a run shows every row of an insert", () => {
+  const insert = `API->>DB: INSERT INTO seats (event_id, seat_id, status, holder) VALUES (:eventId, 'a', 'held', :userId), (:eventId, 'b', 'free', :userId)`;
+  const [run] = runsOf({ reserve: insert }) as [Run];
+  expect(linesOf(run.steps[0]!)).toEqual([
+    "INSERT INTO seats (event_id, seat_id, status, holder)",
+    "VALUES ('E1', 'a', 'held', 'ana'),",
+    "('E1', 'b', 'free', 'ana')",
+  ]);
+});
