@@ -23,6 +23,7 @@ import { needsRun } from "../../problem/scenario-calls.ts";
 import { type Evidence, routeAt, unknown } from "../../rules/evidence.ts";
 import { evidenceByChallenge } from "./assign-evidence.ts";
 import { isClaimOf, testedBy, testResultOf } from "./test-result.ts";
+import { withDistinctTitles } from "./test-title.ts";
 
 /** What the rules have found out about a design. */
 interface RuleResults {
@@ -55,7 +56,7 @@ export function judgeChallenges(
     const outcome = outcomeOf(challenge, results, evidence.get(id) ?? [], waiting.get(id));
     return { id, title, skill, ...(demandedBy && { demandedBy }), ...outcome, ...notes.get(id) };
   });
-  return withExplanation(verdicts, results.ignoresExplanations);
+  return withExplanation(withDistinctTitles(verdicts), results.ignoresExplanations);
 }
 
 function outcomeOf(

@@ -60,7 +60,7 @@ test("a claim points at the line that its rule has checked", () => {
 test("the tested part of a challenge passes under a narrower title, and the rest is a question", () => {
   const { ledger } = ours("payments");
   expect(ledger).toMatchObject({ state: "passed", title: "The ledger must match the money" });
-  expect(titleOfTest(ledger!)).toBe("A crash during “Pay for an order”");
+  expect(titleOfTest(ledger!)).toBe("A crash during “Pay for an order” (write ledger)");
   expect(isPassedWhole(ledger!)).toBe(false);
   expect(statementOf(ledger!.toExplain!.reason)).toContain("charges and refunds that succeeded");
   expect(ledger!.toExplain!.ask).toContain("declines a charge");
@@ -73,6 +73,11 @@ test("a challenge of which kata can test nothing is no test, and blocks nothing"
   expect(celebrity!.toExplain!.ask).toContain("100 million followers");
   expect(isTest(celebrity!)).toBe(false);
   expect(countOfTests(Object.values(all))).toBe("5 passed");
+});
+
+test.for(SAMPLED_SYSTEMS)("in %s, no two tests have the same title", (slug) => {
+  const titles = Object.values(ours(slug)).map(titleOfTest);
+  expect(titles).toEqual([...new Set(titles)]);
 });
 
 test("a title keeps its green check only if every kind of claim in testedBy holds", () => {

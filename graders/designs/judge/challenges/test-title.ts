@@ -1,5 +1,6 @@
 import type { DesignTask } from "../../problem/design-parts.ts";
 import type { Diagnostic } from "../../text/diagnostic.ts";
+import type { ChallengeVerdict } from "./challenge-verdict.ts";
 
 /** The title of a test that consists of this claim alone. It replaces a challenge's title that would say more. */
 export function testTitleOf({ requests }: DesignTask, claim: Diagnostic): string {
@@ -41,4 +42,22 @@ export function testTitleOf({ requests }: DesignTask, claim: Diagnostic): string
     default:
       return "A request is sent twice";
   }
+}
+
+/** Where tests have the same narrower title, adds what each has tested: its step or its data, or else its ID. */
+export function withDistinctTitles(verdicts: readonly ChallengeVerdict[]): ChallengeVerdict[] {
+  return verdicts.map((verdict) => {
+    const { id, testTitle } = verdict;
+    const others = verdicts.filter((it) => it !== verdict && it.testTitle === testTitle);
+    if (testTitle === undefined || others.length === 0) return verdict;
+    const own = testedPartOf(verdict);
+    const part = others.some((it) => testedPartOf(it) === own) ? id : own;
+    return { ...verdict, testTitle: `${testTitle} (${part})` };
+  });
+}
+
+function testedPartOf({ id, tried }: ChallengeVerdict): string {
+  const { step, data } = (tried?.[0]?.params ?? {}) as Readonly<Record<string, unknown>>;
+  const part = step ?? data;
+  return typeof part === "string" ? part : id;
 }
