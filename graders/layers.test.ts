@@ -71,7 +71,7 @@ const MAY_IMPORT = {
   "graders/designs/model/*": rooms("text problem"),
   "graders/designs/syntax/*": rooms("text quantity problem model"),
   "graders/designs/resolve/*": rooms("text quantity problem model syntax"),
-  "graders/designs/calculate/*": rooms("quantity problem model"),
+  "graders/designs/calculate/*": `${rooms("quantity problem model")} graders/designs/text/memoized.ts`,
   "graders/designs/incidents/flow/*": "",
   "graders/designs/incidents/*": rooms("text quantity problem model calculate incidents"),
   "graders/designs/rules/*": `${rooms("text quantity problem model calculate incidents (syntax|resolve)/(api|tables|answers|phrases)")} type:graders/designs/syntax/document/parse-worksheet.ts`,

@@ -5,9 +5,9 @@ import type { DesignTask } from "../../problem/design-parts.ts";
 import { hasFact, productsOf } from "../../problem/products.ts";
 import type { DesignParts } from "../document/read-design-parts.ts";
 import { BoxFinder } from "./box-finder.ts";
-import type { Call } from "./call.ts";
+import type { Call, Diagram } from "./call.ts";
 import { type Notes, readBoxes } from "./read-boxes.ts";
-import { type DiagramNote, readSequences, type Sequence } from "./read-sequence.ts";
+import { readSequences, type Sequence } from "./read-sequence.ts";
 import { splitAtTimers } from "./split-timers.ts";
 import { guessKind } from "./guess-kind.ts";
 import { CAPACITIES } from "../../problem/capacities.ts";
@@ -15,10 +15,7 @@ import { CAPACITIES } from "../../problem/capacities.ts";
 /** The boxes and arrows of a design, before any message has been read. */
 export interface Drawing {
   readonly boxes: readonly Box[];
-  readonly diagrams: readonly (Pick<Path, "request" | "line"> & {
-    readonly calls: readonly Call[];
-    readonly notes: readonly DiagramNote[];
-  })[];
+  readonly diagrams: readonly Diagram[];
 }
 
 export function readDrawing(parts: DesignParts, { task }: Assignment, notes: Notes): Drawing {

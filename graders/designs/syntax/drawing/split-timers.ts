@@ -1,9 +1,6 @@
 import type { Box } from "../../model/design.ts";
 import { timerIn } from "./block-labels.ts";
-import type { Call } from "./call.ts";
-import type { Drawing } from "./read-drawing.ts";
-
-type Diagram = Drawing["diagrams"][number];
+import type { Call, Diagram } from "./call.ts";
 
 /**
  * Splits a diagram of background jobs at each `loop every …` that starts a job of its own. Sharing a diagram, or a
