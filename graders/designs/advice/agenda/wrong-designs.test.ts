@@ -22,6 +22,7 @@ const CAUSES: Readonly<Record<string, string>> = {
   "global-cdn/purge-waits-for-all": "stale-cache",
   "hotel-booking/hourly-export": "source-too-slow",
   "hotel-booking/inventory-without-nights": "scenario-fails",
+  "hotel-booking/key-after-the-commit": "written-twice",
   "job-scheduler/fire-and-forget": "dual-write",
   "job-scheduler/result-never-recorded": "scenario-fails",
   "job-scheduler/sharded-by-time": "hot-shard",
