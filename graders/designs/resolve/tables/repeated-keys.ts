@@ -61,7 +61,7 @@ function columnFilledWith(
     .find(hasWanted);
 }
 
-/** Whether a column is the row's own ID, which the server may make anew for each attempt. */
+/** Whether a column is the row's own ID, for which the server may make a new value in each attempt. */
 function isOwnId(table: string, column: string): boolean {
   return [table, ""].some((it) => isSameName(`${it} id`, column)) || lastWord(column) === "uuid";
 }
