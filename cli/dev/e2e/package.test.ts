@@ -41,6 +41,11 @@ const INSTALL = ["install", "--prefer-offline", "--no-audit", "--no-fund"];
 const hasGit = existsSync(join(PACKAGE_ROOT, ".git"));
 const { dependencies } = JSON.parse(readFileSync(join(PACKAGE_ROOT, "package.json"), "utf8"));
 
+async function sizeMb(folder: string): Promise<number> {
+  const { stdout } = await run("du", ["-sk", folder]);
+  return Number.parseInt(stdout) / 1024;
+}
+
 describe.skipIf(process.platform === "win32")("the installed package", () => {
   let warnings = "";
   beforeAll(async () => {
@@ -254,9 +259,10 @@ describe.skipIf(process.platform === "win32")("the installed package", () => {
     expect(names.filter((name) => name.endsWith("node_modules/rolldown"))).toHaveLength(1);
   });
 
-  test("takes at most 145 MB on the disk", async () => {
-    const { stdout } = await run("du", ["-sk", installed]);
-    expect(Number.parseInt(stdout)).toBeLessThanOrEqual(145 * 1024);
+  test("takes at most 145 MB on the disk, and the commands above cache at most 15 MB of bytecode", async () => {
+    const cachedMb = await sizeMb(join(installed, "node_modules/.cache/kata-bytecode"));
+    expect((await sizeMb(installed)) - cachedMb).toBeLessThanOrEqual(145);
+    expect(cachedMb).toBeLessThanOrEqual(15);
   });
 
   test("contains no tests or fixtures", () => {
