@@ -9,7 +9,7 @@ const { subject, sheet } = editedSheet("ticket-booking", { edits: [] });
 function transactionsIn(lines: string) {
   const diagram = lines
     .split(" | ")
-    .map((it) => (/^(?:alt|else|end|critical)\b/.test(it) ? it : `Web->>Main: ${it}`));
+    .map((it) => (/^(?:alt|opt|else|end|critical)\b/.test(it) ? it : `Web->>Main: ${it}`));
   const text = [
     "## Boxes\n| Fan | client |\n| Web | service |\n| Main | sql |",
     "## Requests\n### reserve\n```\nFan->>Web: reserve",
@@ -31,6 +31,9 @@ test.each([
   ["BEGIN | alt taken | ROLLBACK | read seats | else free | write seats | COMMIT | end", "-a"],
   ["BEGIN | alt free | COMMIT | else taken | write seats | ROLLBACK | end | read seats", "a-"],
   ["BEGIN | SAVEPOINT s | write seats | ROLLBACK TO s | write seats | COMMIT", "aa"],
+  ["BEGIN | write seats | opt duplicate | COMMIT | end | write seats | COMMIT", "aa"],
+  ["BEGIN | write seats | opt duplicate | COMMIT | end | write seats", "a-"],
+  ["write seats | opt duplicate | COMMIT | end | write seats | COMMIT", "aa"],
   ["read seats | write seats | COMMIT | write seats", "aa-"],
   ["critical transaction | read seats | write seats | end | write seats", "aa-"],
 ])("%s has the transactions %s", (lines, expected) => {

@@ -144,7 +144,8 @@ function impliedAt(step: Place, controls: readonly Control[]): Transaction | und
   const own = controls.filter((it) => it.action === "commit" || it.action === "set");
   const last = own.findLast((it) => isBefore(it, step));
   const setting = last?.action === "set" ? last : undefined;
-  const mark = own.find((it) => it.action === "commit" && isBefore(step, it)) ?? setting;
+  const commits = own.filter((it) => it.action === "commit" && isBefore(step, it));
+  const mark = commits.find((it) => isOnPathTo(it, step)) ?? commits[0] ?? setting;
   return (
     mark && { line: mark.call.line, ...(setting?.isolation && { isolation: setting.isolation }) }
   );
@@ -155,14 +156,31 @@ function impliedAt(step: Place, controls: readonly Control[]): Transaction | und
  * branch, and not if the `COMMIT` is still to come, as after `ROLLBACK // if the seat is taken`.
  */
 function ends(control: Control, step: Place, controls: readonly Control[]): boolean {
-  if (control.action !== "rollback") return control.action === "commit";
-  const { frames } = control.call;
-  if (!frames.every((frame) => step.call.frames.some((it) => isSameBranch(it, frame))))
-    return false;
-  const next = controls.find(
-    (it) => isBefore(control, it) && (it.action === "begin" || it.action === "commit"),
+  if (control.action === "commit") return !isEarlyCommit(control, step, controls);
+  if (control.action !== "rollback" || !isOnPathTo(control, step)) return false;
+  return !isCommittedAfter(control, step, controls);
+}
+
+/** Whether a `COMMIT` ends only a branch that leaves early, as after a duplicate. The step then has a later one. */
+function isEarlyCommit(control: Control, step: Place, controls: readonly Control[]): boolean {
+  const isInBranch = control.call.frames.some(
+    (frame) =>
+      ["alt", "opt", "break"].includes(frame.keyword) &&
+      !step.call.frames.some((it) => isSameBranch(it, frame)),
   );
-  return next?.action !== "commit" || isInOtherBranch(next.call, step.call);
+  return control.action === "commit" && isInBranch && isCommittedAfter(step, step, controls);
+}
+
+/** Whether a `COMMIT` on a step's branch follows a place, with no `BEGIN` before it. */
+function isCommittedAfter(place: Place, step: Place, controls: readonly Control[]): boolean {
+  const next = controls.find(
+    (it) => isBefore(place, it) && (it.action === "begin" || it.action === "commit"),
+  );
+  return next?.action === "commit" && !isInOtherBranch(next.call, step.call);
+}
+
+function isOnPathTo({ call }: Place, step: Place): boolean {
+  return call.frames.every((frame) => step.call.frames.some((it) => isSameBranch(it, frame)));
 }
 
 function isBefore(a: Place, b: Place): boolean {
