@@ -22,6 +22,7 @@ import { reportedStep, lostWorkPhrase } from "../steps/reported-step.ts";
 import { isTooSlowToRecover, readsBeforeRepair } from "../../calculate/repair-steps.ts";
 import { type LostStep, weakLinks } from "./unawaited-writes.ts";
 import { crashHeadline } from "../headline.ts";
+import { isCommittedEarlier } from "./earlier-commits.ts";
 import { lastCommitted, withoutOthersPolls } from "./left-rows.ts";
 import { isPassedOver } from "./unwritten-values.ts";
 
@@ -213,13 +214,14 @@ export function sharesTransaction(
     return false;
   const isOtherWrite = (it: Step): boolean =>
     it !== effect && it.verb === "write" && it.to === effect.to && it.from === effect.from;
+  // No transaction stays open while the provider is called.
+  const earlier = stepsBefore(effect, steps);
+  const sinceCall = earlier.slice(earlier.findLastIndex(({ verb }) => verb === "call") + 1);
+  if (isCommittedEarlier(first, effect, sinceCall.filter(isOtherWrite))) return false;
   const firstRows = steps.filter((it) => isOneMessage(it, first)).map(({ name }) => name);
   const inMessage = steps.filter((it) => isOtherWrite(it) && isOneMessage(it, effect));
   if (inMessage.some(({ name }) => effect.name === "outbox" || firstRows.includes(name)))
     return true;
-  // No transaction stays open while the provider is called.
-  const earlier = stepsBefore(effect, steps);
-  const sinceCall = earlier.slice(earlier.findLastIndex(({ verb }) => verb === "call") + 1);
   if (!sinceCall.some((it) => isOtherWrite(it) && !inMessage.includes(it))) return false;
   const [commit] = [effect, ...inMessage].flatMap(({ attributes }) => attributes.commit ?? []);
   return commit === undefined ? undefined : commit !== "separate";
