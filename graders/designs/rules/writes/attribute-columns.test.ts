@@ -19,6 +19,9 @@ test.for<WriteCase>([
   ],
   ["a current ride and an expiry", "uber", [["dob, status,", "dob,"]], []],
   ["the database's own version", "uber", [[CLAIM, "guard=version, column=xmin]"]], []],
+  ["a test of an absent column", "uber", [[CLAIM, 'guard=state, if="stock > 0"]']], MISSING],
+  ["a test of a column", "uber", [[CLAIM, `guard=state, if="status <> 'busy'"]`]], []],
+  ["a condition in prose", "uber", [[CLAIM, 'guard=state, if="the driver is free"]']], []],
   ["a birthday as the version", "uber", [[CLAIM, "guard=version, column=dob]"]], MISSING],
   [
     "an attempt as the version",

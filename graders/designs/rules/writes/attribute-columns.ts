@@ -24,7 +24,7 @@ import {
   TAKEN,
   VERSION,
 } from "./column-words.ts";
-import { conditionColumn, statesItsColumns } from "./stated-columns.ts";
+import { absentColumn, conditionColumn, statesItsColumns } from "./stated-columns.ts";
 import { hasEarlierGuard } from "./uncovered-writes.ts";
 
 type Name = "guard" | "key" | "state";
@@ -150,7 +150,7 @@ function readingAt(
   if (own === undefined) return notChecked;
   const compares = route.task?.compares?.[step.name] ?? [];
   const { fitting, possible, nameable = [] } = supportFor(blueprint, compares, attribute, own);
-  const named = namedColumn(step, attribute);
+  const named = namedColumn(step, attribute) ?? absentColumn(step, attribute, own.table);
   const wanted = attribute === "guard=state" ? compares[0] : undefined;
   const missing = {
     rule: "attribute-without-column",

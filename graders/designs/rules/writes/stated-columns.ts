@@ -8,6 +8,7 @@ import {
   valuesSetBy,
   valuesTestedBy,
 } from "../../model/own-values.ts";
+import type { WrittenEntity } from "../../model/written-entity.ts";
 import { columnNamed } from "../../resolve/tables/match-columns.ts";
 import { stateByWording } from "../../model/value-wording.ts";
 import type { ColumnValue } from "../../problem/column-values.ts";
@@ -15,6 +16,8 @@ import { isDatabase } from "../tables/keyed-reads.ts";
 import { stepTableOf } from "../tables/step-columns.ts";
 import type { ColumnAttribute } from "./column-messages.ts";
 import { leavesConditionTrue } from "./unchanged-conditions.ts";
+
+const ONE_COMPARISON = /^([a-z]\w*) *(?:[<>!]?=|<>|[<>]) *(?:-?\d+|'[^']*')$/i;
 
 /**
  * Whether a step's `set` and `where` already name the columns that an attribute relies on,
@@ -47,6 +50,17 @@ export function conditionColumn(write: Step): string | undefined {
   if (!isDatabase(write) || "if" in attributes) return undefined;
   const changed = condition.find((entry) => changes(write, entry));
   return (changed ?? (condition.length === 1 ? condition[0] : undefined))?.column;
+}
+
+/** The column that a guard's only condition compares with a constant, as in `if="stock > 0"`, if the table lacks it. */
+export function absentColumn(
+  { attributes, condition = [], code }: Step,
+  attribute: ColumnAttribute,
+  table: WrittenEntity,
+): string | undefined {
+  if (attribute !== "guard=state" || condition.length > 0 || code !== undefined) return undefined;
+  const [, column] = ONE_COMPARISON.exec(attributes.if ?? "") ?? [];
+  return column === undefined || columnNamed(table, column) !== undefined ? undefined : column;
 }
 
 /** The values by which a step selects unfinished rows, or marks its row as unfinished. */
