@@ -13,6 +13,7 @@ import { isAccess } from "../../designs/syntax/reader/verb-table.ts";
 import { setReplyNote } from "./change-reply.ts";
 import { clausesFor } from "./clause-options.ts";
 import type { Clause } from "./clause-table.ts";
+import { followsCommit } from "./ended-transaction.ts";
 import { inlineNoteOf, sentenceOf } from "./sentence.ts";
 import { partOfVerb, verbOfPart } from "./verbs.ts";
 
@@ -107,7 +108,7 @@ export function setStepNote(place: StepPlace, typed: string): AppliedLine {
 /** Whether a step could be in one transaction with the step before it. */
 export function canJoinPrevious(place: StepPlace): boolean {
   const [part, other] = lineOf(place).parts;
-  if (part === undefined || other !== undefined) return false;
+  if (part === undefined || other !== undefined || followsCommit(place)) return false;
   if (isMergeable(place)) return true;
   return (
     previousOf(place)?.from === place.at.from &&

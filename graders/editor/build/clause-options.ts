@@ -7,6 +7,7 @@ import { TIMING } from "../../designs/syntax/phrases/timing-phrases.ts";
 import type { Pairs } from "../../designs/syntax/reader/brackets.ts";
 import { isAccess } from "../../designs/syntax/reader/verb-table.ts";
 import { type Clause, CLAUSES } from "./clause-table.ts";
+import { followsCommit } from "./ended-transaction.ts";
 import { isExecuted } from "./request-values.ts";
 import { verbOfPart } from "./verbs.ts";
 
@@ -91,6 +92,7 @@ export function optionsOf(clause: Clause, part: LinePart, place: LinePlace): Cla
   // On an insert, "with a unique constraint" is the same as "only if absent".
   return phrases
     .filter((it) => !isRedundant(it))
+    .filter((it) => it.pairs.join() !== "commit,together" || !followsCommit(place))
     .map((phrase) => {
       const [, kind] = SLOT.exec(phrase.text) ?? [];
       const value = phrase.pairs[0]?.[1] ?? "";
