@@ -108,10 +108,18 @@ const Observation = {
   /**
    * `lostPayments` are calls that were refused, although the provider has kept their money. `keptUpdates` are calls that
    * were refused after their update of contested data had committed. `unrecordedEffects` are calls that were
-   * refused after the provider had moved money for them, and whose work no other call has finished.
+   * refused after the provider had moved money for them, and whose work no other call has finished. `droppedRecords` are
+   * calls that went on after such an effect, although a row that records it had hit a duplicate key.
    */
   count: z
-    .enum(["successes", "refusals", "lostPayments", "keptUpdates", "unrecordedEffects"])
+    .enum([
+      "successes",
+      "refusals",
+      "lostPayments",
+      "keptUpdates",
+      "unrecordedEffects",
+      "droppedRecords",
+    ])
     .default("successes"),
   /** The calls and the effects that count. By default, all calls do. */
   of: z.array(z.union([CountedCalls, CountedEffects])).default([{}]),

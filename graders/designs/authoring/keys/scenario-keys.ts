@@ -17,7 +17,7 @@ import { type DescribedPart, part } from "./part.ts";
 
 const OBSERVATION = {
   count:
-    "What is counted: `successes`, `refusals`, `lostPayments`, `keptUpdates` or `unrecordedEffects`. A lost payment is a call that was turned away after the provider took its money. A kept update is a call that was turned away after it had subtracted from contested data, or stored its own input there. An unrecorded effect is a call that was turned away after its charge or refund, and that no retry has finished. A call that is left out is no refusal.",
+    "What is counted: `successes`, `refusals`, `lostPayments`, `keptUpdates`, `unrecordedEffects` or `droppedRecords`. A lost payment is a call that was turned away after the provider took its money. A kept update is a call that was turned away after it had subtracted from contested data, or stored its own input there. An unrecorded effect is a call that was turned away after its charge or refund, and that no retry has finished. A dropped record is a call that went on after its charge or refund, although its insert of data that must be written once had hit a duplicate key. Count these only in a scenario without retries. A call that is left out is no refusal.",
   of: 'The calls and effects that are added up: `[{ "call": "buy", "by": "Ana" }, { "effect": "charge" }]`. By default, all calls count.',
   got: "What has happened if this is broken: `Both get it`.",
 };

@@ -8,6 +8,7 @@ import { type Schema, unsupportedIn } from "../tables/database.ts";
 import { claimOf } from "./claims.ts";
 import { expressionsIn, mapExpr } from "./map-expressions.ts";
 import { type CommandInstruction, nameKey, type StatementInstruction } from "./program.ts";
+import { insertsRecord, repeatsInWebhook } from "./records.ts";
 import type { Resolved, ResolvedSource } from "./resolve-source.ts";
 import { lackOf, missOf, pointFor, type Selection, tablesIn } from "./select-steps.ts";
 import { primaryKeyOf } from "./tables.ts";
@@ -160,6 +161,8 @@ function compileStatement(
       unrun,
       ...(furtherUnrun && { furtherUnrun }),
       ...(claim && { claim }),
+      ...(insertsRecord(source, access, blueprint) && { isRecord: true }),
+      ...(repeatsInWebhook(source, access) && { isRepeat: true }),
     },
   };
 }

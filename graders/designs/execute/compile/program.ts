@@ -98,6 +98,10 @@ export interface StatementInstruction extends StoreInstruction {
   readonly furtherUnrun?: readonly (readonly Assignment[])[];
   /** What it does to contested data, if a scenario counts `keptUpdates`. */
   readonly claim?: "takes" | "may undo";
+  /** Whether it inserts rows that must each be stored, such as a ledger's entries. */
+  readonly isRecord?: true;
+  /** Whether it repeats an earlier update of its request, so that a miss turns nobody away. */
+  readonly isRepeat?: true;
   /** The names that the statement reads. */
   readonly reads: readonly string[];
 }

@@ -65,7 +65,7 @@ export function presentRun(trace: Trace, context: RunContext): Run {
       ...(request && { request }),
       time: printTime(after.nowSeconds),
       ...(at && { at }),
-      code: printEvent(scene.event, keys, scene === mistake?.scene),
+      code: printEvent(scene.event, keys, scene === mistake?.scene ? mistake : undefined),
       result: result.kind === "waits" ? { ...result, for: holder?.actor ?? "" } : result,
       ...(stopsByDefault && { stopsByDefault }),
       after: snapshot(scene.after),

@@ -5,6 +5,12 @@ import { printExpr } from "../../syntax/sql/print-expr.ts";
 import { truthOf } from "../values/evaluate.ts";
 import { joined, type Moment, text, valueAt, withValues } from "./print-values.ts";
 
+/** What is known about why a step is wrong. */
+export interface Blame {
+  /** The columns of the write that it overwrote. A test of other columns could not have noticed that write. */
+  readonly contested?: readonly string[] | undefined;
+}
+
 /** Prints a condition with each comparison as it is written, with its values, and with its result. */
 export function printCondition(
   expr: Expr,
@@ -39,7 +45,11 @@ export function printCondition(
  * The comparison that gave a condition its result. If several did, one with the clock is the likeliest mistake, and
  * after that the last.
  */
-export function decidingComparison(expr: Expr, moment: Moment): Expr | undefined {
+export function decidingComparison(
+  expr: Expr,
+  moment: Moment,
+  { contested }: Blame,
+): Expr | undefined {
   const isTrue = (it: Expr): boolean => truthOf(valueAt(it, moment) ?? null) === true;
   const supportOf = (it: Expr): Expr[] => {
     const parts = partsOf(it);
@@ -48,7 +58,13 @@ export function decidingComparison(expr: Expr, moment: Moment): Expr | undefined
       : parts.filter((part) => isTrue(part) === isTrue(it)).flatMap(supportOf);
   };
   const support = supportOf(expr);
-  return support.findLast((it) => nodesOf(it).some(({ kind }) => kind === "now")) ?? support.at(-1);
+  const seesRival = (it: Expr): boolean =>
+    contested === undefined ||
+    nodesOf(it).some((node) => node.kind === "column" && contested.includes(node.name));
+  return (
+    support.findLast((it) => nodesOf(it).some(({ kind }) => kind === "now")) ??
+    support.findLast(seesRival)
+  );
 }
 
 function partsOf(expr: Expr): readonly Expr[] | undefined {

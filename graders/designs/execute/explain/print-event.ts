@@ -9,7 +9,7 @@ import type { Event } from "../scenarios/world.ts";
 import type { Row } from "../tables/database.ts";
 import { truthOf } from "../values/evaluate.ts";
 import { CannotRun } from "../values/value.ts";
-import { decidingComparison, printCondition } from "./print-condition.ts";
+import { type Blame, decidingComparison, printCondition } from "./print-condition.ts";
 import { joined, type Moment, text, valueAt, withValues } from "./print-values.ts";
 
 type Line = CodePiece[];
@@ -21,14 +21,18 @@ const NO_VALUES = { given: {}, read: {} };
 /**
  * Prints what an event executed.
  * @param keys the columns that only pick the statement's row
- * @param isWrong whether to mark the comparison that decided it
+ * @param blame given for the wrong step, to mark the comparison that decided it
  */
-export function printEvent(event: Event, keys: readonly string[], isWrong: boolean): Line[] {
+export function printEvent(
+  event: Event,
+  keys: readonly string[],
+  blame: Blame | undefined,
+): Line[] {
   const { instruction: it, process = NO_VALUES, rowIndex, after } = event;
   const moment = { process, rowIndex, scope: checkScope(process, after.nowSeconds, rowIndex) };
   switch (it?.op) {
     case "statement":
-      return printStatement(it, event, keys, isWrong);
+      return printStatement(it, event, keys, blame);
     case "command":
       return [printCommand(it, moment)];
     case "control": {
@@ -38,7 +42,7 @@ export function printEvent(event: Event, keys: readonly string[], isWrong: boole
     case "test": {
       const { expr } = it.when;
       const verb = it.action === "branch" ? "" : `${it.action} `;
-      const deciding = isWrong ? decidingComparison(expr, moment) : undefined;
+      const deciding = blame && decidingComparison(expr, moment, blame);
       return [
         [
           text(`${verb}${it.isNegated ? "unless" : "if"} `),
@@ -84,7 +88,7 @@ function printStatement(
   { statement, unrun, furtherUnrun = [] }: StatementInstruction,
   event: Event,
   keys: readonly string[],
-  isWrong: boolean,
+  blame: Blame | undefined,
 ): Line[] {
   const { effect, table, set, onConflict, source, condition, lock, returns = [] } = statement;
   const moment = momentOf(event, undefined);
@@ -98,7 +102,7 @@ function printStatement(
       all.map(({ column, value }) => [text(`${column} = `), ...withValues(value, moment)]),
       ", ",
     );
-  const where = printWhere(condition?.expr, event, keys, isWrong);
+  const where = printWhere(condition?.expr, event, keys, blame);
   const stored = shownAssignments(set, unrun);
   const returned = returns
     .map(({ value, as }) => printExpr(value) + (as ? ` AS ${as}` : ""))
@@ -137,9 +141,7 @@ function printStatement(
   return [
     [text(`${effect.toUpperCase()} INTO ${table} (${columns.join(", ")})`)],
     ...(source ? [query(source, moment)] : values),
-    ...(onConflict
-      ? [conflict, ...printWhere(onConflict.condition?.expr, event, [], isWrong)]
-      : []),
+    ...(onConflict ? [conflict, ...printWhere(onConflict.condition?.expr, event, [], blame)] : []),
     ...returning,
   ];
 }
@@ -164,7 +166,7 @@ function printWhere(
   expr: Expr | undefined,
   event: Event,
   keys: readonly string[],
-  isWrong: boolean,
+  blame: Blame | undefined,
 ): Line[] {
   if (expr === undefined) return [];
   const picks = conjunctsOf(expr).filter((it) => picksRow(it, keys));
@@ -179,7 +181,7 @@ function printWhere(
   const moment = momentOf(event, row);
   if (row === undefined || tests.length === 0)
     return [[text("WHERE "), ...withValues(expr, moment)]];
-  const deciding = isWrong ? decidingComparison(allOf(tests), moment) : undefined;
+  const deciding = blame && decidingComparison(allOf(tests), moment, blame);
   const lines = tests.map((it) => printCondition(it, moment, deciding, true));
   const first = picks.length === 0 ? [] : [withValues(allOf(picks), moment)];
   return [...first, ...lines].map((line, at) => [text(at === 0 ? "WHERE " : "AND "), ...line]);

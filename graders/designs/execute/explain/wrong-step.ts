@@ -1,10 +1,11 @@
 import type { Expectation } from "../../problem/scenario.ts";
 import { callsOf, isCounted } from "../scenarios/expectations.ts";
 import type { ScenarioMachine } from "../scenarios/scenario-machine.ts";
+import type { Blame } from "./print-condition.ts";
 import type { Scene } from "./scenes.ts";
 
 /** The first step of a run that should have gone otherwise. */
-export interface Mistake {
+export interface Mistake extends Blame {
   readonly scene: Scene;
   /** The actor whose write it overwrote. */
   readonly overwrites?: string;
@@ -37,6 +38,10 @@ export function mistakeIn(
     const scene = ofCall(own.find(({ event }) => event.ends === "refused and stored")).findLast(
       ({ event: { instruction: it } }) => it?.op === "statement" && it.claim === "takes",
     );
+    return scene && { scene };
+  }
+  if (broken.count === "droppedRecords") {
+    const scene = own.find(({ event }) => event.dropsRecord);
     return scene && { scene };
   }
   const isUnrecorded = broken.count === "unrecordedEffects";
@@ -96,7 +101,7 @@ export function mistakeIn(
 function firstOverwrite(
   scenes: readonly Scene[],
   ofWinners: readonly Scene[],
-): Pick<Mistake, "scene" | "overwrites"> | undefined {
+): Pick<Mistake, "scene" | "overwrites" | "contested"> | undefined {
   const winners = new Set(ofWinners.map(({ actor }) => actor));
   const lastWrites = new Map<string, Scene>();
   for (const scene of scenes)
@@ -107,7 +112,13 @@ function firstOverwrite(
       const isOtherRequest = last.event.process?.program !== scene.event.process?.program;
       const takesFromWinner =
         isOtherRequest && ofWinners.includes(scene) && winners.has(last.actor);
-      if (ofWinners.includes(last) || takesFromWinner) return { scene, overwrites: last.actor };
+      if (ofWinners.includes(last) || takesFromWinner)
+        return { scene, overwrites: last.actor, contested: columnsUpdatedIn(last) };
     }
   return undefined;
+}
+
+function columnsUpdatedIn({ event: { instruction: it } }: Scene): string[] | undefined {
+  if (it?.op !== "statement" || it.statement.effect !== "update") return undefined;
+  return it.statement.set.map(({ column }) => column);
 }

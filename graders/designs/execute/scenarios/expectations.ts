@@ -3,7 +3,10 @@ import { nameKey } from "../compile/program.ts";
 import type { Schedule } from "./schedule.ts";
 import type { CallState, Sent } from "./world.ts";
 
-const COUNTED: Record<Exclude<Expectation["count"], "unrecordedEffects">, readonly CallState[]> = {
+/** The counts of calls whose effect is missing from the tables. */
+type RecordCount = "unrecordedEffects" | "droppedRecords";
+
+const COUNTED: Record<Exclude<Expectation["count"], RecordCount>, readonly CallState[]> = {
   successes: ["succeeded"],
   refusals: ["refused", "refused and charged", "refused and stored"],
   lostPayments: ["refused and charged"],
@@ -61,13 +64,21 @@ function unrecordedCalls({ calls, sent }: Observed): number[] {
   });
 }
 
+function callsWithDroppedRecord({ sent }: Observed): number[] {
+  return [...new Set(sent.flatMap(({ call, isRecordDropped }) => (isRecordDropped && call) ?? []))];
+}
+
+function isRecordCount(count: Expectation["count"]): count is RecordCount {
+  return count === "unrecordedEffects" || count === "droppedRecords";
+}
+
 /** Returns the first expectation that can no longer be met. */
 export type ExpectationCheck = (observed: Observed) => Expectation | undefined;
 
 export function expectationCheckOf(schedule: Schedule): ExpectationCheck {
   const { never, must } = schedule.scenario;
   // A wrong number of effects says more than an unrecorded one.
-  const isLast = ({ count }: Expectation): number => Number(count === "unrecordedEffects");
+  const isLast = ({ count }: Expectation): number => Number(isRecordCount(count));
   const all = [...never, ...must].toSorted((a, b) => isLast(a) - isLast(b));
   const tests = all.map((it) => brokenTestOf(it, schedule));
   return (observed) => all[tests.findIndex((isBroken) => isBroken(observed))];
@@ -76,10 +87,11 @@ export function expectationCheckOf(schedule: Schedule): ExpectationCheck {
 function brokenTestOf(expectation: Expectation, schedule: Schedule): (it: Observed) => boolean {
   const own = callsOf(expectation, schedule);
   const { count: counted } = expectation;
-  if (counted === "unrecordedEffects")
+  if (isRecordCount(counted))
     return (observed) => {
       if (!observed.isOver) return false;
-      const { length } = unrecordedCalls(observed).filter((at) => own.includes(at));
+      const find = counted === "droppedRecords" ? callsWithDroppedRecord : unrecordedCalls;
+      const { length } = find(observed).filter((at) => own.includes(at));
       return "above" in expectation ? length > expectation.above : length < expectation.atLeast;
     };
   const countsEffects = expectation.of.some((it) => "effect" in it);

@@ -53,7 +53,15 @@ export function runStatement(turn: Turn, it: StatementInstruction): void {
   if (stops && count > 0 && !process.transactions.includes(it.to)) turn.world = before;
   const result: StepResult =
     outcome.kind === "error" ? outcome : { kind: isRead ? "read" : "changed", rows: count };
-  turn.record(result, { examined, ...(stops && { stopsByDefault: true }) });
+  const hasDuplicate = error === "duplicate" || examined.length > 0;
+  const dropsRecord = it.isRecord === true && hasDuplicate && !stops && dropRecord(turn);
+  turn.record(result, {
+    examined,
+    ...(stops && { stopsByDefault: true }),
+    ...(dropsRecord && { dropsRecord }),
+  });
+  if (stops && it.isRepeat && error === undefined && process.isSuccess !== false)
+    return turn.end("succeeded");
   if (stops) return stop(turn);
   if (!isRead) noteWrite(turn, it, isMiss && count === 0);
   if (it.claim !== undefined && count > 0) noteClaim(turn, it);
@@ -187,6 +195,16 @@ function noteWrite(turn: Turn, { line, onMiss }: StoreInstruction, isMiss: boole
   if (isMiss && onMiss === "test") turn.change({ unclearAt: { line, isMiss } });
   else if (!isMiss && turn.process.unclearAt?.isMiss === false)
     turn.change({ unclearAt: undefined });
+}
+
+/** Notes that the record of a call's last effect is incomplete. Returns whether the call has had an effect. */
+function dropRecord(turn: Turn): boolean {
+  const { world, process } = turn;
+  const effect = world.sent.findLast(({ call }) => call !== undefined && call === process.call);
+  if (effect === undefined) return false;
+  const sent = world.sent.with(world.sent.indexOf(effect), { ...effect, isRecordDropped: true });
+  turn.world = { ...world, sent };
+  return true;
 }
 
 function noteClaim(turn: Turn, { to, claim }: StatementInstruction): void {

@@ -72,6 +72,8 @@ export interface Sent {
   readonly values: Values;
   /** Whether a call has answered it. */
   readonly isTaken?: true;
+  /** Whether a row that records it has hit a duplicate key, and its call has gone on. */
+  readonly isRecordDropped?: true;
 }
 
 /** What all calls and jobs share. It is immutable, plain JSON. */
@@ -105,6 +107,8 @@ export interface Event {
   /** For a check: which of the rows that were read decided it. */
   readonly rowIndex?: number;
   readonly stopsByDefault?: true;
+  /** Whether a row that records the call's effect has hit a duplicate key here. */
+  readonly dropsRecord?: true;
   readonly sent?: Sent;
   /** How the call has ended, if it ends here. */
   readonly ends?: CallState;

@@ -21,7 +21,7 @@ export function doubtsAbout(
     ? [
         ...points,
         ...unstatedStart(run, plan, start),
-        ...missOnEmptyTable(trace, plan),
+        ...(missAfterRecord(trace) ?? missOnEmptyTable(trace, plan)),
         ...maximumOfNothing(trace, plan),
       ]
     : points;
@@ -101,6 +101,24 @@ function missOnEmptyTable({ events }: Trace, { startRows }: Plan): OpenPoint[] {
   return hasWritten && !hasRows
     ? [{ rule: "state-the-condition", params: { lacks: "miss", data: table }, line: it.line }]
     : [];
+}
+
+/**
+ * Asks about a default stop at a further write, after a call has begun to record its effect. Such a write may well be
+ * meant to change nothing, like one that marks a payment as fully refunded.
+ */
+function missAfterRecord({ broken, events }: Trace): OpenPoint[] | undefined {
+  if (broken?.count !== "unrecordedEffects") return undefined;
+  for (const [at, { sent }] of events.entries()) {
+    const later = sent && events.slice(at).filter(({ process }) => process?.call === sent.call);
+    const { instruction: it, result } = later?.find(({ stopsByDefault }) => stopsByDefault) ?? {};
+    if (it?.op !== "statement" || it.isRecord || result?.kind !== "changed") continue;
+    if (later?.some((own) => own.result.kind === "changed" && own.result.rows > 0) !== true)
+      continue;
+    const params = { lacks: "further miss", data: it.statement.table } as const;
+    return [{ rule: "state-the-condition", params, line: it.line }];
+  }
+  return undefined;
 }
 
 /** Asks for a starting row if nothing has been written, and a call was turned away over the `max()` of an empty table. */

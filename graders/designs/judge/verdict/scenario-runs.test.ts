@@ -151,6 +151,17 @@ test("a refusal marks the comparison that turned the fan away", () => {
   ]);
 });
 
+test.each([
+  ["version IS NULL", []],
+  ["status <> 'sold' AND version IS NULL", ["status != 'sold'"]],
+])("an overwrite under %s blames only a column that the rival wrote", (tests, blamed) => {
+  const reserve = HOLD.replace(/\(status = 'free'.*/, tests);
+  const [run] = runsOf({ reserve }) as [Run];
+  expect(run.wrong?.overwrites).toBe("Ana");
+  const deciding = comparisonsIn(run).filter(({ isDeciding }) => isDeciding);
+  expect(deciding.map(({ text }) => text)).toEqual(blamed);
+});
+
 test("a run shows Redis keys with their expiry", () => {
   const reserve = "API->>Redis: SET reservations:{seatId}:{userId} 1 NX EX 600";
   const [run] = runsOf({ boxes: "| Redis | Redis |", reserve, buy: paidWith("") }) as [Run];

@@ -15,6 +15,7 @@ export type Lack =
   | "key"
   | "key part"
   | "miss"
+  | "further miss"
   | "rest"
   | "start"
   | "delay"
@@ -74,6 +75,14 @@ export const LACKS: Readonly<Record<Lack, (data: string) => Message>> = {
   "key part": (column) => ({
     what: `State the value of \`${column}\`. It is part of the new row's primary key.`,
     action: { ...inNotation("Set it to an input, or to a name such as `:rowId`."), app: EDIT_STEP },
+  }),
+  "further miss": (data) => ({
+    what: `This step changes no row in \`${data}\`, after money has moved. Does the request go on?`,
+    why: "By default, a write that changes no row stops its request, and rolls it back.",
+    action: {
+      ...inNotation("End the step with `, and go on`, or correct its condition."),
+      app: EDIT_STEP,
+    },
   }),
   miss: (data) => ({
     what: `This step finds no row in \`${data}\`. Does the request go on?`,

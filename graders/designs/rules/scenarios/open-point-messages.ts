@@ -21,6 +21,7 @@ export const OPEN_POINT_MESSAGES = {
       { lacks: "key" },
       { lacks: "key part", data: "bidID" },
       { lacks: "miss", data: "runs" },
+      { lacks: "further miss", data: "payments" },
       { lacks: "rest", data: "push" },
       { lacks: "start", data: "versions" },
       { lacks: "delay" },

@@ -133,31 +133,36 @@ refunds(refund_id pk, payment_id index, idem_key unique, amount, status)`,
   });
 });
 
-describe("money that has moved", () => {
-  const post = (id: string) =>
-    `API->>DB: INSERT INTO ledger (order_id, txn_id, account) VALUES (:orderId, ${id}, 'seller')`;
-  const outcomes = (key: string, status: string) =>
-    runOutcomes(PAYMENTS, {
-      tables: `payments(payment_id pk, order_id unique, total, refunded default 0, status)
+/** A design whose requests end with `post`, into a ledger with this unique key. */
+function designThatPosts(post: (id: string) => string, key: string, status = "pending") {
+  return {
+    tables: `payments(payment_id pk, order_id unique, total, refunded default 0, status)
 refunds(refund_id pk, idem_key unique)
 ledger(order_id, txn_id, account, unique (${key}))`,
-      boxes: BOXES,
-      setup: "let :refundId = new id\nstart twoRefunds: payments(total = :paidAmount)",
-      requests: {
-        pay: `Shop->>API: pay
+    boxes: BOXES,
+    setup: "let :refundId = new id\nstart twoRefunds: payments(total = :paidAmount)",
+    requests: {
+      pay: `Shop->>API: pay
 API->>DB: INSERT INTO payments (payment_id, order_id, status) VALUES (:paymentId, :orderId, 'pending')
 API->>PSP: charge with idempotency key :paymentId
 API->>DB: UPDATE payments SET status = 'paid' WHERE payment_id = :paymentId AND status = '${status}'
 ${post(":paymentId")}`,
-        refund: `Shop->>API: refund
+      refund: `Shop->>API: refund
 API->>DB: BEGIN
 API->>DB: INSERT INTO refunds (refund_id, idem_key) VALUES (:refundId, :idempotencyKey)
 API->>DB: UPDATE payments SET refunded = refunded + :amount WHERE payment_id = :paymentId AND refunded + :amount <= total
 API->>DB: COMMIT
 API->>PSP: refund with idempotency key :refundId
 ${post(":refundId")}`,
-      },
-    });
+    },
+  };
+}
+
+describe("money that has moved", () => {
+  const post = (id: string) =>
+    `API->>DB: INSERT INTO ledger (order_id, txn_id, account) VALUES (:orderId, ${id}, 'seller')`;
+  const outcomes = (key: string, status: string) =>
+    runOutcomes(PAYMENTS, designThatPosts(post, key, status));
   const CHARGED = "The card is charged, but the request fails before it records that";
   const REFUNDED = "A refund is paid out, but the request fails before it records that";
 
@@ -167,5 +172,48 @@ ${post(":refundId")}`,
     ["meets a condition that never holds", "txn_id, account", "started", CHARGED, "passed"],
   ])("%s", (_, key, status, paidTwice, twoRefunds) => {
     expect(outcomes(key, status)).toEqual({ paidTwice, twoRefunds });
+  });
+});
+
+describe("a ledger that ignores duplicates", () => {
+  const outcomes = (key: string, conflict: string) => {
+    const post = (id: string) =>
+      `API->>DB: INSERT INTO ledger (order_id, txn_id, account) VALUES (:orderId, ${id}, 'psp'), (:orderId, ${id}, 'seller') ON CONFLICT ${conflict}`;
+    return runOutcomes(PAYMENTS, designThatPosts(post, key));
+  };
+  const LOST = "but a row that records it is lost to a duplicate key";
+  const [CHARGED, REFUNDED] = [`The card is charged, ${LOST}`, `A refund is paid out, ${LOST}`];
+  const OVERWRITE = "(order_id, account) DO UPDATE SET txn_id = excluded.txn_id";
+
+  test.each([
+    ["txn_id, account", "DO NOTHING", "passed", "passed"],
+    ["txn_id, account", "DO NOTHING, and go on", "passed", "passed"],
+    ["txn_id", "DO NOTHING", CHARGED, REFUNDED],
+    ["order_id, account", "DO NOTHING, and go on", "passed", REFUNDED],
+    ["order_id, account", OVERWRITE, "passed", REFUNDED],
+  ])("with the key (%s) and ON CONFLICT %s", (key, conflict, paidTwice, twoRefunds) => {
+    expect(outcomes(key, conflict)).toEqual({ paidTwice, twoRefunds });
+  });
+});
+
+describe("a step after the ledger's entry", () => {
+  const PAID = "API->>DB: UPDATE payments SET status = 'paid' WHERE payment_id = :paymentId";
+  const FULL = `${PAID.replace("paid", "refunded")} AND refunded = total`;
+  const webhook = (status: string) =>
+    `API-->>Shop: 201\nPSP->>API: webhook\n${PAID.replace("paid", status)} AND status = 'pending'`;
+  const OPEN = "open: state-the-condition";
+
+  test.each([
+    ["a webhook that finds the work done", "pay", webhook("paid"), "passed"],
+    ["a webhook that misses its own work", "pay", webhook("settled"), OPEN],
+    ["an update that seldom has a row", "refund", FULL, OPEN],
+    ["the same update, which goes on", "refund", `${FULL}, and go on`, "passed"],
+  ] as const)("%s", (_, request, step, expected) => {
+    const post = (id: string) =>
+      `API->>DB: INSERT INTO ledger (order_id, txn_id, account) VALUES (:orderId, ${id}, 'seller')`;
+    const design = designThatPosts(post, "txn_id, account");
+    design.requests[request] += `\n${step}`;
+    const { paidTwice, twoRefunds } = runOutcomes(PAYMENTS, design);
+    expect(request === "pay" ? paidTwice : twoRefunds).toBe(expected);
   });
 });
