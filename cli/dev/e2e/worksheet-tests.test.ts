@@ -31,6 +31,13 @@ test("--json has the basis of each pass, and keeps what kata cannot test", async
   ]);
 });
 
+test("a test with a narrower title names its challenge", async () => {
+  const { stdout } = await gradeExample();
+  expect(stdout).toMatch(
+    /New IDs in “Post a tweet”: passed \[sentTwice\]\s+This tests only a part of “A phone sends the same tweet twice”/,
+  );
+});
+
 test("an untested challenge has no check, and its model answer only on request", async () => {
   const { stdout } = await gradeExample();
   expect(stdout).toContain("- A celebrity posts: “Somebody with 100 million followers posts.");

@@ -6,6 +6,7 @@ import {
   isTest,
   type LargeStore,
   largeStoresOf,
+  partNoteOf,
   PASS_MARK_PERCENT,
   statementOf,
   TEST_STATES,
@@ -56,6 +57,7 @@ function lookOf(state: ChallengeState): Pick<ReportLine, "mark" | "text"> {
 function testLine(challenge: ChallengeVerdict, stores: readonly LargeStore[]): ReportLine {
   const { id, state, reasons, tried = [], withHelp, explanation, dispute } = challenge;
   const more = [
+    partNoteOf(challenge),
     // The doubts of an open test are listed as what is left to do.
     ...(state === "needs-answer" ? [] : reasons.map(statementOf)),
     ...new Set(tried.map(statementOf)),

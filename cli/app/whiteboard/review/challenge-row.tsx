@@ -6,6 +6,7 @@ import {
   largeStoresOf,
   messageOf,
   type OpenItem,
+  partNoteOf,
   TEST_STATES,
   type TestState,
   titleOfTest,
@@ -46,6 +47,7 @@ export function ChallengeRow({
   const { state, challenge, items } = entry;
   const { calculation, report } = useWhiteboard().run ?? {};
   const title = titleOfTest(challenge ?? entry);
+  const partNote = challenge && partNoteOf(challenge);
   let reason = SHORT_REASONS[challenge?.reasons[0]?.rule ?? ""];
   if (state === "failed") reason = items[0]?.failure?.headline;
   if (state === "needs-answer")
@@ -67,6 +69,7 @@ export function ChallengeRow({
           {reason && withCode(` · ${reason}`)}
           {claim && <span className="claim"> · {withCode(messageOf(claim).what)}</span>}
         </small>{" "}
+        {partNote && <small className="part-note">{partNote}</small>}{" "}
         {stores.map(({ params: { box, machines } }) => (
           <small key={box} className="large-store">
             Only with {machines} machines for {box}

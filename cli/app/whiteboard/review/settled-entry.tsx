@@ -4,6 +4,7 @@ import {
   inOwnWords,
   largeStoresOf,
   ownFollowUp,
+  partNoteOf,
   REQUESTS_ENTRY,
   statementOf,
   type techniqueUsed,
@@ -60,11 +61,12 @@ export function SettledEntry({ entry, technique, onExplain }: Props): ReactEleme
       ))}
     </>
   );
+  const partNote = partNoteOf(challenge);
   if (toExplain !== undefined)
     return (
       <>
+        {partNote && <p>{partNote}</p>}
         {groundList}
-        {state === "passed" && <p>That is only a part of “{challenge.title}”.</p>}
         <QuestionToExplain {...toExplain} />
       </>
     );

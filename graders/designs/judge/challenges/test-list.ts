@@ -39,6 +39,14 @@ export function titleOfTest({
   return testTitle ?? title;
 }
 
+/** The note under a narrower title. It names the challenge, which would otherwise seem to have left the list. */
+export function partNoteOf({
+  title,
+  testTitle,
+}: Pick<ChallengeVerdict, "title" | "testTitle">): string | undefined {
+  return testTitle === undefined ? undefined : `This tests only a part of “${title}”.`;
+}
+
 /** How many tests are in each state, as in "4 passed, 1 open". */
 export function countOfTests(challenges: readonly Listed[]): string {
   const byState = Map.groupBy(challenges.filter(isTest), ({ state }) => TEST_STATES[state]);
