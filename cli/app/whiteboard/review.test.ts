@@ -205,8 +205,20 @@ test("Scope states the requirements with their figures, and then the load and th
     "Data",
   ]);
   expect(list.textContent).toContain("Optional: users follow an account");
-  expect(list.textContent).toContain("Read the feed (feed)“Feeds opened per second”2×200 ms");
+  expect(list.textContent).toContain("Read the feed (feed)estimate 22×200 ms");
   expect(list.textContent).toContain("100 million followers");
+});
+
+test("Scope's tables show an estimate's value only once it is right", () => {
+  renderBoard("url-shortener");
+  click("Scope");
+  const estimate = (answer: string) => {
+    fill(textOf(".estimate label"), answer);
+    return textOf(".scope-requests tbody td:nth-child(2)");
+  };
+  expect(textOf(".scope-requests")).toContain("You estimate some of these numbers below.");
+  expect(estimate("4000")).toBe("estimate 1");
+  expect(estimate("40")).toBe("38.6/s");
 });
 
 test("with all challenges passed, the result names what still prevents a pass", () => {

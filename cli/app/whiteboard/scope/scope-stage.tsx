@@ -2,6 +2,7 @@ import { type ReactElement, useState } from "react";
 import {
   fillStatement,
   readSheet,
+  type ScopeEstimate,
   scopeOf,
   setFenceBody,
   signaturesText,
@@ -17,6 +18,7 @@ import { useWhiteboard, type Whiteboard } from "../state/whiteboard.ts";
 import { labelOf, orderedDiagrams, taskOf } from "../steps/requests.ts";
 import { readParts } from "../text/read-parts.ts";
 import { EstimateField } from "./estimate-field.tsx";
+import { loadTables } from "./load-tables.ts";
 import { skipBlankEstimates } from "./skip-blank-estimates.ts";
 
 const BriefScope = onFirstUse(async () => (await import("./brief/brief-scope.tsx")).BriefScope);
@@ -58,7 +60,7 @@ function ProblemScope(): ReactElement {
         {subject && (
           <details className="scope-requests">
             <summary>What it must do</summary>
-            <Prose text={requirementsText(whiteboard)} />
+            <Prose text={requirementsText(whiteboard, estimates)} />
           </details>
         )}
         {requirements && (
@@ -102,18 +104,11 @@ function ProblemScope(): ReactElement {
 }
 
 /** The problem in Markdown: its requirements, the requests that kata runs, and then its load and data. */
-function requirementsText(whiteboard: Whiteboard): string {
-  const { subject, sheet } = whiteboard;
+function requirementsText(whiteboard: Whiteboard, estimates: readonly ScopeEstimate[]): string {
+  const { subject } = whiteboard;
   const signatures = subject ? signaturesText(subject.task) : "";
-  const sections = [requirementsOf(whiteboard), signatures, tablesOf(sheet.text)];
+  const sections = [requirementsOf(whiteboard), signatures, loadTables(whiteboard, estimates)];
   return sections.join("\n\n").replace(/^## /gm, "### ");
-}
-
-/** The worksheet's sections with the load and data tables. Empty for a worksheet from version 0.7.0. */
-function tablesOf(sheet: string): string {
-  const start = sheet.indexOf("\n## Load\n");
-  const end = sheet.indexOf("\n## Assumptions\n", start);
-  return start === -1 || end === -1 ? "" : sheet.slice(start, end);
 }
 
 /** The problem's statement, or else what each request must do. */

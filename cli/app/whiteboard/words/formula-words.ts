@@ -7,13 +7,20 @@ import {
 
 const NAME = /[A-Za-z]\w*/g;
 
-/** A formula in words, with values for its assumptions and labels for its estimates. Undefined for other code. */
-export function formulaWords(subject: Subject, code: string): string | undefined {
+/**
+ * A formula in words, with values for its assumptions and labels for its estimates. Undefined for other code.
+ * @param estimateWords what to show instead of a label, by the estimate's ID
+ */
+export function formulaWords(
+  subject: Subject,
+  code: string,
+  estimateWords?: ReadonlyMap<string, string>,
+): string | undefined {
   if (!isFormula(subject, code)) return undefined;
   const { system, amounts } = subject;
   const wordsFor = (name: string): string => {
     const [estimate, assumption] = [system.estimates[name], system.assumptions[name]];
-    if (estimate?.label !== undefined) return `“${estimate.label}”`;
+    if (estimate?.label !== undefined) return estimateWords?.get(name) ?? `“${estimate.label}”`;
     return assumption?.kind === undefined
       ? name
       : formatQuantity(amounts(name).value, assumption.kind);
