@@ -14,7 +14,9 @@ const SILENT = withoutValues("uber", pageOf(UBER, "answers").markdown).replace(
 );
 
 const clauseNames = () =>
-  [...document.querySelectorAll(".editor-picker .editor-chip")].map((it) => it.textContent);
+  [...document.querySelectorAll(".clause-groups b, .editor-picker .editor-chip")].map(
+    (it) => it.textContent,
+  );
 
 test("picks and the line are one step, and each updates the other", () => {
   const saved = openEditor();

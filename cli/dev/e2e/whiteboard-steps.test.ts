@@ -46,7 +46,7 @@ describe("steps on the whiteboard", IN_BROWSER, () => {
     await board.trace(`write clicks in ${TAG}`);
     await board.steps().last().click();
     await page.getByRole("group", { name: "Add a clause" }).getByText("More").click();
-    await board.button("Do not wait for it").click();
+    await board.option("Do not wait for it").click();
     await page.keyboard.type("on a timer\n");
     expect(await seriousFaults(page)).toEqual([]);
     await board.button("10s").click();

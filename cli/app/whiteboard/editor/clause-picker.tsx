@@ -1,16 +1,14 @@
-import { type ReactElement, useState } from "react";
+import type { ReactElement } from "react";
 import {
   type AppliedLine,
   type Clause,
   type ClauseOption,
-  filterClauses,
   optionsOf,
   readSet,
   type SentencePart,
   setClause,
   type StepPlace,
 } from "../../../../graders/editor/index.ts";
-import { focusAtEnd } from "../../controls/take-focus.ts";
 import { Chip, Entry, Option } from "./choices.tsx";
 import type { OpenSlot } from "./open-slot.ts";
 import { Picker } from "./picker.tsx";
@@ -104,52 +102,4 @@ export function ClausePicker(props: Props): ReactElement {
 function conditionSlot({ command, takesCommand }: SentencePart): "existence" | "command" | "where" {
   if (command !== undefined && readSet(command) !== undefined) return "existence";
   return takesCommand ? "command" : "where";
-}
-
-interface ListProps {
-  readonly part: SentencePart["part"];
-  readonly filter?: string | undefined;
-  readonly onClause: (clause: Clause) => void;
-  readonly onNote: () => void;
-  readonly onClose: () => void;
-}
-
-/** All clauses that a step can have. Typing filters them by name, and never reorders them. */
-export function ClauseList({
-  part,
-  filter = "",
-  onClause,
-  onNote,
-  onClose,
-}: ListProps): ReactElement {
-  const [typed, setTyped] = useState(filter);
-  const clauses = filterClauses(part, typed);
-  return (
-    <Picker title="Add a clause" onClose={onClose}>
-      <input
-        ref={focusAtEnd}
-        type="text"
-        aria-label="Filter the clauses"
-        placeholder="Type to filter"
-        autoComplete="off"
-        value={typed}
-        onChange={({ target }) => setTyped(target.value)}
-        onKeyDown={({ key }) => {
-          const [only, other] = clauses;
-          if (key === "Enter" && only && !other) onClause(only);
-        }}
-      />
-      <p className="soft" role="status">
-        {clauses.length === 0 && `No clause has “${typed.trim()}” in its name.`}
-      </p>
-      <div className="editor-chips">
-        {clauses.map((clause) => (
-          <Chip key={clause.name} onClick={() => onClause(clause)}>
-            {clause.name}
-          </Chip>
-        ))}
-        <Chip onClick={onNote}>Note, not checked</Chip>
-      </div>
-    </Picker>
-  );
 }

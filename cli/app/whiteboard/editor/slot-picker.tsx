@@ -24,7 +24,8 @@ import { Icon } from "../../controls/icon.tsx";
 import { useWhiteboard, type Whiteboard } from "../state/whiteboard.ts";
 import { BoxChoices } from "./box-choices.tsx";
 import { Chip, Entry, Option } from "./choices.tsx";
-import { ClauseList, ClausePicker } from "./clause-picker.tsx";
+import { ClauseList } from "./clause-list.tsx";
+import { ClausePicker } from "./clause-picker.tsx";
 import { CommandPicker } from "./command-picker.tsx";
 import { ConsumerPicker } from "./consumer-picker.tsx";
 import type { OpenSlot } from "./open-slot.ts";
@@ -58,6 +59,7 @@ export function SlotPicker({ place, sentence, slot, onOpen, onApply }: Props): R
     case "more":
       return (
         <ClauseList
+          place={place}
           part={part}
           filter={slot.filter}
           onClause={(clause) => onOpen({ kind: "clause", part: slot.part, clause })}
