@@ -65,6 +65,18 @@ test("a box that no step uses is named at the failure, and help puts it to use",
   expect(textOf(".challenge-card")).not.toContain("No step uses");
 });
 
+test("help says which problem is left after its change", () => {
+  review(firstDesign("API->>DB: write clicks"));
+  click("Result", /^Clicks must count/, "I don’t know");
+  expect(textOf(".challenge-help")).toMatch(/Kafka.*fails on the next: Writes of clicks swamp DB/);
+  click("Make this change");
+  expect(textOf(".challenge-card")).toContain("Writes of clicks swamp DB");
+  click("I don’t know");
+  expect(textOf(".challenge-help")).not.toContain("fails on the next");
+  click("Make this change");
+  expect(textOf(".challenge-card")).not.toMatch(/Failed|Writes of clicks swamp/);
+});
+
 test("a missing step is added in Review, which goes on to the challenges", () => {
   review(firstDesign(""));
   expect(openChallenge()[0]).toBe("Requests work");
@@ -104,7 +116,7 @@ test("a challenge that kata can test only in part has the interviewer's question
   expect(textOf(".result-count")).toBe(
     "Your design passes6 passed. Defend asks what kata cannot test.",
   );
-  click(/^The age of a copy in Redis/);
+  click(/^The age of a copy in Redis.*only a part of “An expired link must stop working”/);
   expect(textOf(".challenge-card")).toMatch(
     /only a part of “An expired link must stop working”.*An interviewer would ask.*What stops the next redirect\?.*cannot fully test this in any design/,
   );

@@ -29,6 +29,7 @@ import type { ChangeGroup } from "../../../ui/worksheet/step-change-lines.ts";
 import { changeLines } from "./change-lines.ts";
 import { partBehind } from "./written-part.tsx";
 import { choiceText } from "./choice-text.ts";
+import { useNextFailure } from "./use-next-failure.ts";
 
 const PART_IDEAS = {
   dataModel:
@@ -69,6 +70,7 @@ export function ChallengeHelp({ guide, item }: Props): ReactElement {
     () => subject && suggestChange(subject, sheet.text, item),
     [subject, sheet.text, item],
   );
+  const nextFailure = useNextFailure(guide?.id, change?.changedSheet);
   // For an unhandled scenario, show the challenge's explanation, which describes the reference design's steps.
   const isScenario = guide !== undefined && item.findings[0]?.rule === "scenario-not-handled";
   const isOurs =
@@ -102,6 +104,11 @@ export function ChallengeHelp({ guide, item }: Props): ReactElement {
         <ChangeToMake item={item} change={change} groups={groups} />
       ) : (
         !advice && <p>kata has no change to suggest. Answer below for the design that you mean.</p>
+      )}
+      {nextFailure && (
+        <p>
+          <b>This fixes one problem. The test then fails on the next:</b> {withCode(nextFailure)}.
+        </p>
       )}
       {!change && isTest && guide && !subject.task.brief && (
         <OurStatements requests={guide.requests} />
