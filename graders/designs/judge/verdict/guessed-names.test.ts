@@ -79,3 +79,39 @@ test("no other reading is calculated while a request has no steps", () => {
   expect(readings(whole)).toBeGreaterThan(0);
   expect(readings({ ...whole, design: { ...whole.design, requests } })).toBe(0);
 });
+
+/** Our crawler, which also writes `count` names that fit nothing but may each be its frontier. */
+function withUnmatchedNames(count: number, wrongDesign?: string) {
+  const { subject, sheet: ours } = editedSheet("web-crawler", { wrongDesign, edits: [] });
+  const names = Array.from({ length: count }, (_, at) => `zork${at}`);
+  const requests = ours.design.requests.map((request) => {
+    const lines = request.lines.flatMap((it) =>
+      it.text.includes(": write crawls")
+        ? [it, ...names.map((name) => ({ ...it, text: it.text.replace(/crawls.*/, name) }))]
+        : it,
+    );
+    return { ...request, lines };
+  });
+  const sheet = { ...ours, design: { ...ours.design, requests } };
+  const verdict = judgeDesign(subject, sheet, { skipsIncidents: true, trustsGuesses: true });
+  let grades = 0;
+  const checks = askAboutGuessedNames(blueprintFor(subject, sheet), sheet, verdict, () => {
+    grades += 1;
+    return verdict;
+  });
+  const asks = checks.filter(({ faults }) => faults.some(({ rule }) => rule === "ask-data"));
+  return { fails: verdict.missedGates, grades, asks: asks.map(({ id }) => id) };
+}
+
+test("with many doubtful names, a passing design is asked about them and not graded again", () => {
+  const few = withUnmatchedNames(4);
+  expect(few.grades).toBeGreaterThanOrEqual(4);
+  expect(few.asks).toEqual([]);
+  expect(withUnmatchedNames(40)).toEqual({ fails: [], grades: 0, asks: ["request.seed"] });
+});
+
+test("with many doubtful names, a failure becomes a question without another grade", () => {
+  const { fails, grades, asks } = withUnmatchedNames(40, "rules-after-fetch");
+  expect(fails).not.toEqual([]);
+  expect({ grades, asks }).toEqual({ grades: 0, asks: fails });
+});

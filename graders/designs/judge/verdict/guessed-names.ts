@@ -11,6 +11,8 @@ type Verdict = Pick<DesignVerdict, "isComputed" | "checks">;
 
 /** Maximum alternative meanings to try for a name. Each costs a full calculation. */
 const MAX_TRIED_LOOKALIKES = 2;
+/** With more doubtful names than this, kata asks about one without trying any, so that a grade takes linear time. */
+const MAX_TRIED_NAMES = 10;
 
 /**
  * Keeps a guess at a data name from deciding the verdict. Regrades with other meanings of each name, and if the result
@@ -28,24 +30,39 @@ export function askAboutGuessedNames(
   if (!isEveryRequestBegun(blueprint)) return checks;
   const { design = NO_DESIGN } = sheet;
   const isPassing = !checks.some(missesGate);
-  for (const own of blueprint.design.ownNames?.all ?? []) {
+  const doubts = (blueprint.design.ownNames?.all ?? []).flatMap((own) => {
     // For an unmatched name, open questions count as failures too, since a match might settle them.
     const fails = ({ faults }: Check): boolean =>
       faults.some((it) => it.isGate && (it.isQuestion !== true || own.basis === "none"));
-    if (!isPassing && !checks.some(fails)) continue;
-    for (const data of isPassing
-      ? stricterReadings(blueprint, own)
-      : otherReadings(blueprint, own)) {
+    if (!isPassing && !checks.some(fails)) return [];
+    const readings = isPassing ? stricterReadings(blueprint, own) : otherReadings(blueprint, own);
+    return readings.length === 0 ? [] : { own, fails, readings };
+  });
+  for (const { own, fails, readings } of doubts) {
+    const candidates = [...own.candidates, ...own.lookalikes];
+    const question = askWhatItHolds(blueprint, { ...own, candidates }, own.line);
+    if (question === undefined) continue;
+    const askIn = (ids: readonly string[]): Check[] =>
+      checks.map((it) => (ids.includes(it.id) ? { ...it, faults: [question] } : it));
+    if (doubts.length > MAX_TRIED_NAMES)
+      return askIn(isPassing ? requestChecksFor(blueprint, own) : idsOf(checks, fails));
+    for (const data of readings) {
       const answer = { line: own.line, text: dataLine(own.name, data) };
       const other = judge({ ...sheet, design: { ...design, boxes: [...design.boxes, answer] } });
       const changed = isPassing ? idsOf(other.checks, missesGate) : cured(verdict, other, fails);
-      const candidates = [...own.candidates, ...own.lookalikes];
-      const question = askWhatItHolds(blueprint, { ...own, candidates }, own.line);
-      if (changed.length === 0 || question === undefined) continue;
-      return checks.map((it) => (changed.includes(it.id) ? { ...it, faults: [question] } : it));
+      if (changed.length > 0) return askIn(changed);
     }
   }
   return checks;
+}
+
+/** The IDs of the checks of the requests that use a name, or of all requests if only jobs do. */
+function requestChecksFor({ routes }: Blueprint, { name }: OwnName): string[] {
+  const requests = routes.filter(({ task }) => task !== undefined);
+  const users = requests.filter(({ steps }) =>
+    steps.some((it) => (it.ownName ?? it.name) === name),
+  );
+  return (users.length > 0 ? users : requests).map(({ request }) => `request.${request}`);
 }
 
 /** The IDs of the checks that fail in `own` but not in `other`, if `other` is better overall. */
@@ -73,12 +90,12 @@ function isRecordOfAttempts({ routes, steps }: Blueprint, name: string): boolean
 }
 
 /** The other meanings of a name to try, under which a failing design might pass. */
-function otherReadings(blueprint: Blueprint, own: OwnName): ReadonlySet<string> {
+function otherReadings(blueprint: Blueprint, own: OwnName): readonly string[] {
   const readings = new Set(own.basis === "none" ? own.candidates : []);
   const others = own.lookalikes.filter((id) => id !== own.data);
   for (const id of others.slice(0, MAX_TRIED_LOOKALIKES)) readings.add(id);
   if (own.basis === "synonym" && !isRelied(blueprint, own.name)) readings.add(OTHER_DATA);
-  return readings;
+  return [...readings];
 }
 
 /** Whether a request would lack a required step if this name did not refer to the problem's data. */
