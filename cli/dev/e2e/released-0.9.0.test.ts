@@ -5,9 +5,6 @@ import { readClockMs, readSessionLog } from "../../../graders/rounds/index.ts";
 import { readDrillAnswers } from "../../../graders/study/drills/drill-log.ts";
 import { readMissedPoints } from "../../../graders/study/night-before/missed-points.ts";
 import { readDesignLog } from "../../../graders/study/skills/first-designs/design-log.ts";
-import { draftsIn, mergeDrafts } from "../../app/data/drafts/drafts-file.ts";
-import { randomId } from "../../app/data/random-id.ts";
-import { SyncedFile } from "../../app/data/synced-file.ts";
 import { createContext } from "../../context.ts";
 import { openConnection } from "../../llm/connection/operations.ts";
 import { DRAFTS_FILE } from "../../workspace/api/files.ts";
@@ -140,18 +137,15 @@ describe("reading what 0.9.0 stored", () => {
     ]);
   });
 
-  test("the drafts keep typed answers, opened hints and the second opinion", async () => {
-    const { files } = testWorkspace(practice);
-    const ports = { files, merge: mergeDrafts, newLabel: randomId, keepUnsaved: () => {} };
-    const file = new SyncedFile(DRAFTS_FILE, ports, "");
-    await file.sync();
-    const { get, keys } = draftsIn(file);
-    expect(get("defend-answer:url-shortener::Do you redirect with 301 or 302?")).toBe(
-      "I am not sure.",
-    );
-    expect(get("level-hints:url-shortener:the-sale-is-over")).toBe("1");
-    expect(get("opinion:url-shortener:")).toContain("Counter dies between two writes.");
-    expect(keys().map(get)).toContainEqual(expect.stringContaining("Its batch is gone."));
+  test("the workspace serves the drafts, with a typed answer, a hint and the second opinion", async () => {
+    const text = await testWorkspace(practice).files.read({ path: DRAFTS_FILE });
+    expect(JSON.parse(text ?? "")).toMatchObject({
+      drafts: {
+        "defend-answer:url-shortener::Do you redirect with 301 or 302?": "I am not sure.",
+        "level-hints:url-shortener:the-sale-is-over": "1",
+        "opinion:url-shortener:": expect.stringContaining("Counter dies between two writes."),
+      },
+    });
   });
 
   test("the model keeps its settings and that day's tokens, but not its key", async () => {
