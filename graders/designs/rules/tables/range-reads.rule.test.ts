@@ -86,6 +86,18 @@ test("a job's later search for pending rows is judged too", () => {
   expect(rulesOn("uber", { dataModel: `${dataModel}\nindex (status)` })).toEqual([]);
 });
 
+test.for([
+  ["the same timer", "", ["ask-range-read"]],
+  ["another timer of that server", "end\nloop every 1s\n", []],
+] as const)("a job's read of seats, which %s writes", ([, between, rules]) => {
+  const read = "Reconciler->>Booking DB: SELECT seatID, status FROM seats WHERE eventID = ?";
+  const changes = {
+    dataModel: "seats(eventID pk, seatID pk, status, heldUntil)",
+    jobs: `loop every 1s\n${read}\n${between}Reconciler->>Booking DB: write seats\nend`,
+  };
+  expect(rulesOn("ticket-booking", changes)).toEqual(rules);
+});
+
 describe("a read by place", () => {
   const searchAt = (box: string): Record<string, string> => ({
     search: `User->>Load balancer: [browser=0s] search\nLoad balancer->>Search API: forward\nSearch API->>${box}: read index`,

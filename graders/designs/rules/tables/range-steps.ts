@@ -1,5 +1,5 @@
 import type { Blueprint, Route } from "../../calculate/blueprint.ts";
-import { chainOf, consumerOf, type Step, isOneMessage } from "../../model/design.ts";
+import { chainOf, consumerOf, type Step, isOneMessage, rootOf } from "../../model/design.ts";
 import { JOB } from "../../syntax/tables/answer-lines.ts";
 import { plainWords } from "../../text/words.ts";
 import { isDatabase } from "./keyed-reads.ts";
@@ -85,7 +85,7 @@ function cleanupReadsIn(blueprint: Blueprint, { steps }: Route): RangeStep[] {
     const due = rangeReads.find(({ by, data }) => by === "time" && data.includes(step.name));
     const isReleased =
       Object.values(requests).some(({ contested }) => contested.includes(step.name)) &&
-      steps.some(({ verb, name, to }) => verb === "write" && name === step.name && to === step.to);
+      steps.some((it) => rewrites(it, step));
     const range = { step, request: JOB, entities: entityIds(blueprint, step, due?.entities) };
     if (isPending || isReleased)
       ranges.push({
@@ -97,6 +97,13 @@ function cleanupReadsIn(blueprint: Blueprint, { steps }: Route): RangeStep[] {
       ranges.push({ ...range, by: "time", finds: due.finds });
   }
   return ranges;
+}
+
+/** Whether a step writes what another has found. A server's other timer does its own search. */
+function rewrites(step: Step, search: Step): boolean {
+  const { verb, name, to } = step;
+  const isSameData = name === search.name && to === search.to;
+  return verb === "write" && isSameData && rootOf(step).timerLine === rootOf(search).timerLine;
 }
 
 function entityIds(blueprint: Blueprint, { name }: Step, others: readonly string[] = []): string[] {
