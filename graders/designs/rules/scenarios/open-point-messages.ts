@@ -1,7 +1,7 @@
 import { inEveryFrontEnd, inNotation, type Message } from "../../text/message.ts";
 import { defineMessage } from "../rule.ts";
 import { EDIT_STEP, type Lack, LACKS } from "./lack-messages.ts";
-import { theRequest } from "../../text/phrases.ts";
+import { nameText, theRequest } from "../../text/phrases.ts";
 
 /** What a design must state before its scenarios can run, or before their result is certain. */
 export const OPEN_POINT_MESSAGES = {
@@ -45,7 +45,7 @@ export const OPEN_POINT_MESSAGES = {
       why:
         p.request === undefined
           ? "A job knows only the values that it has read."
-          : `\`${p.request}\` is given ${p.inputs.map((it) => `\`:${it}\``).join(", ")}.`,
+          : `${nameText(p.request)} is given ${p.inputs.map((it) => `\`:${it}\``).join(", ")}.`,
       action: inNotation(
         `Use a name that is known, or write \`let ${p.name} = <value>\` below the table of boxes.`,
       ),
@@ -101,9 +101,9 @@ export const OPEN_POINT_MESSAGES = {
   }),
   "input-never-stored": defineMessage({
     word: (p: { name: string; request: string }): Message => ({
-      what: `This step looks for \`:${p.name}\`, but \`${p.request}\` never stores it.`,
+      what: `This step looks for \`:${p.name}\`, but ${nameText(p.request)} never stores it.`,
       action: inEveryFrontEnd(
-        `Store \`:${p.name}\` in \`${p.request}\`, or return the new row's ID with \`RETURNING id AS ${p.name}\`.`,
+        `Store \`:${p.name}\` in ${nameText(p.request)}, or return the new row's ID with \`RETURNING id AS ${p.name}\`.`,
       ),
     }),
     examples: [{ name: "holdId", request: "reserve" }],
@@ -229,7 +229,7 @@ export const OPEN_POINT_MESSAGES = {
     word: (p: { box: string; request: string; caller: string }): Message => ({
       what: `This push goes to ${p.box}, but ${theRequest(p.request)} starts at ${p.caller}.`,
       why: "The test counts only a push to the box that answers it.",
-      action: inEveryFrontEnd(`Start \`${p.request}\` at ${p.box}, or push to ${p.caller}.`),
+      action: inEveryFrontEnd(`Start ${nameText(p.request)} at ${p.box}, or push to ${p.caller}.`),
     }),
     examples: [{ box: "Driver", request: "accept", caller: "Phone" }],
   }),

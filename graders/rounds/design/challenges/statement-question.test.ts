@@ -46,6 +46,11 @@ test("asks for the statement with the request's inputs, and names no column or c
   expect(open?.probe.ask).not.toMatch(/status|heldUntil|free/);
 });
 
+test("a question about an unknown name quotes the request's label once", async () => {
+  const session = await deepDive(RIGHT_HOLD.replace("= :eventId", "= :show"));
+  expect(lastRemark(session)).toContain("What is `:show`? “Hold seats” is given `:eventId`");
+});
+
 test("a friend's script asks for the statement only where kata runs it", () => {
   const asking = challengeSteps(system).filter(({ say }) =>
     /Write the statement.*:seatId/.test(say),
