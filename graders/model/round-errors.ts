@@ -49,7 +49,7 @@ export const ROUND_ERRORS = {
   },
   "no-task": {
     exit: EXIT.usage,
-    title: "There is no exercise for a {format} interview: {why}.",
+    title: "kata cannot run a {format} interview: {why}.",
     hint: "{next}",
   },
 } as const;

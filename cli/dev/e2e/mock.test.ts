@@ -91,7 +91,7 @@ test.each([
   [["--format", "chess"], "one of coding, levels, repair, design"],
   [["--minutes", "50"], "one of 45, 60, 90"],
   [["--format", "levels", "--task", "lru-cache"], "lru-cache has no levels"],
-  [["--format", "design"], "needs a terminal"],
+  [["--format", "design"], "cannot run a design interview: it needs a terminal"],
 ])("mock %j is refused", async (args, why) => {
   expect(await user.kata("mock", ...args)).toContain(why);
 });

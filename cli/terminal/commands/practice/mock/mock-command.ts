@@ -75,7 +75,7 @@ async function startRound(
   if (args.format === "design" && args.role !== "friend" && !isInteractive(ctx, args)) {
     throw new KataError("no-task", {
       format: "design",
-      why: "an interview needs a terminal",
+      why: "it needs a terminal",
       next: "Run it in one, print its schedule with --plan, or fill in a worksheet: kata worksheet",
     });
   }
