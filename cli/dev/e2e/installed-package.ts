@@ -18,6 +18,11 @@ export function run(
   return promisify(execFile)(program, args, { env, ...options, encoding: "utf8" });
 }
 
+export async function sizeMb(folder: string): Promise<number> {
+  const { stdout } = await run("du", ["-sk", folder]);
+  return Number.parseInt(stdout) / 1024;
+}
+
 /** The package as a new user gets it: packed, installed globally, used in an empty folder. */
 export const prefix: string = mkdtempSync(join(tmpdir(), "kata-global-"));
 export const bin: string = join(prefix, "bin", "kata");

@@ -31,6 +31,7 @@ import {
   printedAddress,
   readmeCommands,
   run,
+  sizeMb,
 } from "./installed-package.ts";
 import { awkwardFolder, NO_BROWSER, runCli } from "./run-cli.ts";
 import { urlOfSmallRepository } from "./small-repository.ts";
@@ -40,11 +41,6 @@ const INSTRUMENTER = "@stryker-mutator/instrumenter";
 const INSTALL = ["install", "--prefer-offline", "--no-audit", "--no-fund"];
 const hasGit = existsSync(join(PACKAGE_ROOT, ".git"));
 const { dependencies } = JSON.parse(readFileSync(join(PACKAGE_ROOT, "package.json"), "utf8"));
-
-async function sizeMb(folder: string): Promise<number> {
-  const { stdout } = await run("du", ["-sk", folder]);
-  return Number.parseInt(stdout) / 1024;
-}
 
 describe.skipIf(process.platform === "win32")("the installed package", () => {
   let warnings = "";
