@@ -47,3 +47,21 @@ test.for([
 ] as const)("the message that marks a title as ready %s", ([, steps, isEarly]) => {
   expect(isTooEarly(steps)).toBe(isEarly);
 });
+
+const CHARGE = "Booking service-)Provider: charge [key=caller]";
+const SELL = "Booking service->>Booking DB: write seats [guard=state]";
+
+test.for([
+  ["another write", [CHARGE, SELL], true],
+  ["the provider's reply", [CHARGE, SELL, "Provider-->>Booking service: paid"], false],
+] as const)("a booking that is marked as paid after an unawaited charge and %s", (row) => {
+  const [, steps, isEarly] = row;
+  const buy = `sequenceDiagram
+    Fan->>Gateway: buy
+    Gateway->>Booking service: buy
+    Booking service->>Booking DB: write bookings [key=caller, state=pending]
+    ${steps.join("\n")}
+    Booking service->>Booking DB: write bookings [state=done]`;
+  const verdict = judgeChanged("ticket-booking", { requests: { buy } });
+  expect(findingsAt(verdict, "crash").some(({ rule }) => rule === "done-too-early")).toBe(isEarly);
+});
