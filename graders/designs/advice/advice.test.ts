@@ -71,13 +71,14 @@ describe.each(SAMPLED_SYSTEMS)("%s", (slug) => {
     ).toEqual([]);
   });
 
-  test("the remedies lead from one machine each to a pass", () => {
-    const boxes = mainBoxes(look(answer).calculation).slice(0, 1);
-    let now = look(
-      boxes.reduce((text, box) => resizeBox(text, box, { shards: 1, copies: 1 }), answer),
-    );
+  test("the remedies lead from a box with one machine to a pass", () => {
+    // One machine is enough for some boxes, such as a small cache whose data may be lost.
+    let now = mainBoxes(look(answer).calculation)
+      .values()
+      .map((box) => look(resizeBox(answer, box, { shards: 1, copies: 1 })))
+      .find(({ move }) => move !== undefined)!;
     expect(now.move?.kind).toBe("settle");
-    for (let left = 4 * boxes.length; left > 0 && now.move?.kind === "settle"; left -= 1) {
+    for (let left = 4; left > 0 && now.move?.kind === "settle"; left -= 1) {
       const { finding } = now.move;
       now = look(now.fixed(finding));
       expect(now.findings.map(({ check, box }) => [check, box])).not.toContainEqual([
